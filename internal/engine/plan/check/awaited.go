@@ -19,8 +19,9 @@ type Awaited struct {
 	Notices []notice.Notice
 }
 
-// ReadAwaited reads the objects that the component only waits for (reconcile policy never). The
-// plan warns about those that are not ready, and about those that differ from their manifests.
+// ReadAwaited reads the objects that the component only waits for (reconcile policy never). The plan warns about
+// those that are not ready, and about those that differ from their manifests. nothingToDo says that the plan has
+// no changes, so that no apply will wait.
 func ReadAwaited(
 	ctx context.Context, s *session.Access, c component.Component, rendered *desired.Rendered, nothingToDo bool,
 ) (found Awaited, err error) {
@@ -28,31 +29,38 @@ func ReadAwaited(
 	if err != nil {
 		return found, err
 	}
+
 	for _, want := range wants {
 		change := &decide.Change{Want: want, Action: decide.Await, Privacy: c.Privacy(want.Key)}
 		found.Changes = append(found.Changes, change)
-		missing, readable := "its kind is not served yet", true
+		notReadyReason, readable := "its kind is not served yet", true
+
 		if unserved[want.ID] == nil {
-			change.Live, missing, err = readOther(ctx, s, want.Type, want.ID)
+			change.Live, notReadyReason, err = readOther(ctx, s, want.Type, want.ID)
 			if err != nil {
 				return found, err
 			}
-			readable = missing == ""
-			missing = cmp.Or(missing, "it does not exist")
+
+			// readOther gives a reason only if it cannot read the object.
+			readable = notReadyReason == ""
+			notReadyReason = cmp.Or(notReadyReason, "it does not exist")
 		}
+
 		if change.Live != nil {
 			found.Notices = append(found.Notices, notice.Unwritten(ctx, s, change)...)
 			result := s.Readiness(change.Live, want.Policies.StatusHints)
-			missing = s.Clean(result.Message)
+			notReadyReason = s.Clean(result.Message)
 			if result.State == status.Ready {
 				continue
 			}
 		}
+
 		switch {
 		case !nothingToDo:
-			found.Notices = append(found.Notices, notice.Awaited(want.ID, missing)...)
+			found.Notices = append(found.Notices, notice.Awaited(want.ID, notReadyReason)...)
 		case readable && !c.Stopped:
-			found.Notices = append(found.Notices, notice.Lost(want.ID, missing)...)
+			// No apply follows that could notice the problem. An object that cannot be read may well be ready.
+			found.Notices = append(found.Notices, notice.Lost(want.ID, notReadyReason)...)
 		}
 	}
 	return found, nil

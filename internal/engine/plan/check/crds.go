@@ -21,6 +21,7 @@ import (
 // provider updates them, but holds one back if it would take away a stored version or a value. A held
 // CRD gets the digest of its manifest. So later applies leave it alone until the manifest changes.
 func (x objectChecker) checkCRD(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+	// An object can be checked more than once, as after a conflict.
 	change.CRDHeldBack, change.LiveIsNewer = false, false
 	if !changesCRDInPlace(change) {
 		return nil, nil
@@ -28,40 +29,57 @@ func (x objectChecker) checkCRD(ctx context.Context, change *decide.Change) ([]n
 	if change.Origin.Folder != object.ChartCRDs || !x.isInstalledByOthers(change) {
 		return x.checkStored(ctx, change)
 	}
+
+	// The chart's CRD meets one that somebody else has installed, such as the Gateway API of the platform.
 	if err := x.holdNewer(ctx, change); err != nil {
 		return nil, err
 	}
 	if change.CRDHeldBack {
 		return notice.LiveCRDIsNewer(change), nil
 	}
+
 	notices, err := x.checkStored(ctx, change)
 	return append(notices, notice.CRDShrinks(change)...), err
 }
 
-// checkStored compares the manifest of a CRD with the stored objects.
+// checkStored compares the manifest of a CRD with the stored objects. A CRD from crds/ is held back if it would
+// take away a stored version or a value. Any other CRD gets an error for the version, and a warning for the value.
 func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
-	protects := change.Origin.Folder == object.ChartCRDs
-	if dropped := crd.DroppedVersions(change.Live, change.Object); len(dropped) > 0 && !protects {
-		return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "CRD drops a stored version",
+	mayHoldBack := change.Origin.Folder == object.ChartCRDs
+	if dropped := crd.DroppedVersions(change.Live, change.Object); len(dropped) > 0 && !mayHoldBack {
+		return nil, &fault.ObjectError{
+			ID:     change.ID,
+			Origin: change.Origin,
+			Title:  "CRD drops a stored version",
 			Err: fmt.Errorf("the manifest lacks %s, in which the cluster may still store objects (status.storedVersions)",
 				strings.Join(dropped, ", ")),
-			Advice: migrationAdvice(change)}
+			Advice: migrationAdvice(change),
+		}
 	}
+
 	question := stored.AllEffects
 	if x.owners.options.Apply || x.access.Options.SkipChecks.Has(component.CheckStoredObjects) {
+		// No warning about stored objects is wanted. They are only read to find out whether to hold the CRD back.
 		question = stored.Losses
-		if !protects {
+		if !mayHoldBack {
 			return nil, nil
 		}
 	}
-	update := stored.Update{Live: change.Live, Manifest: change.Object, Rewritten: rewritten(x.changes), OnlyWarns: !protects}
+
+	update := stored.Update{
+		Live:      change.Live,
+		Manifest:  change.Object,
+		Rewritten: formerManifestsOfUpdated(x.changes),
+		OnlyWarns: !mayHoldBack,
+	}
+
 	report, err := update.Survey(ctx, x.access, question)
 	switch {
 	case err != nil:
 		return nil, err
-	case protects && report.TakesAway():
+	case mayHoldBack && report.TakesAway():
 		change.CRDHeldBack = true
-		return notice.CRDHeldBack(change, report), refuseHeld(change, x.changes, report)
+		return notice.CRDHeldBack(change, report), refuseIfHeldCRDIsNeeded(change, x.changes, report)
 	case question == stored.AllEffects:
 		return notice.StoredObjects(change, report), nil
 	}
@@ -75,12 +93,15 @@ func changesCRDInPlace(change *decide.Change) bool {
 	return change.ID.GroupKind() == crd.Kind && exists && inPlace && !change.KeepsContent()
 }
 
-// rewritten returns the former manifests of the custom objects that the apply updates in full.
-func rewritten(changes []*decide.Change) map[object.ID]string {
+// formerManifestsOfUpdated returns the former manifests of the custom objects that the apply updates in full. A
+// field that such an object drops together with its CRD is no loss. Hooks, and objects that are written only once
+// or have ignored fields, may keep their stored values.
+func formerManifestsOfUpdated(changes []*decide.Change) map[object.ID]string {
 	former := map[object.ID]string{}
 	for _, change := range changes {
 		was := change.Recorded
-		if !object.IsBuiltin(change.ID.Group) && was != nil && was.Digest != change.Digest && !was.OwnedByOthers && change.Hook == nil &&
+		if !object.IsBuiltin(change.ID.Group) && was != nil && was.Digest != change.Digest &&
+			!was.OwnedByOthers && change.Hook == nil &&
 			!change.Policies.Reconcile.WritesOnce() && len(change.Ignored) == 0 {
 			former[change.ID] = was.Planned
 		}
@@ -88,25 +109,34 @@ func rewritten(changes []*decide.Change) map[object.ID]string {
 	return former
 }
 
-// refuseHeld returns an error if an object of the component needs the CRD that is held back.
-func refuseHeld(held *decide.Change, changes []*decide.Change, report stored.Report) error {
+// refuseIfHeldCRDIsNeeded returns an error if an object of the component needs the CRD that is held back.
+func refuseIfHeldCRDIsNeeded(held *decide.Change, changes []*decide.Change, report stored.Report) error {
 	for _, change := range changes {
+		// An object needs the chart's CRD if only that one has its version and all of its fields.
 		if change.ID.GroupKind() != crd.DefinedKind(held.Object) ||
 			stored.Fits(held.Live, change.Object) || !stored.Fits(held.Object, change.Object) {
 			continue
 		}
+
 		advice := "Remove these fields from the objects, and plan again. To give up their values instead, " +
 			"apply the chart's file with kubectl apply --server-side --force-conflicts."
 		if len(report.Dropped) > 0 {
 			advice = migrationAdvice(held)
 		}
-		return &fault.ObjectError{ID: held.ID, Origin: held.Origin, Title: "CRD removes fields or versions that are in use", Advice: advice,
+
+		return &fault.ObjectError{
+			ID:     held.ID,
+			Origin: held.Origin,
+			Title:  "CRD removes fields or versions that are in use",
+			Advice: advice,
 			Err: fmt.Errorf("%s needs the CRD of the chart, but the stored objects need the live one:\n   %s",
-				change.ID, strings.Join(notice.FirstObjects(report.Obstacles()), "\n   "))}
+				change.ID, strings.Join(notice.FirstObjects(report.Obstacles()), "\n   ")),
+		}
 	}
 	return nil
 }
 
+// migrationAdvice says how to move the stored objects out of the versions that a CRD drops.
 func migrationAdvice(change *decide.Change) string {
 	commands := crd.MigrationCommands(change.Live, change.Object)
 	if commands == nil {

@@ -18,8 +18,10 @@ import (
 func (k Checker) RefuseCycle(ctx context.Context, p preview.Preview) error {
 	c := p.Component
 	c.Dependencies = p.Needs()
+	// The search for a cycle in other components needs these dependencies before the record has them.
 	k.Peers.Dependencies.Store(c.Identity().Key(), c.DependencyNames())
 	if p.Baseline.Record != nil && slices.Equal(c.DependencyNames(), p.Baseline.Record.Dependencies) {
+		// The dependencies are as recorded, so this component adds no cycle.
 		return nil
 	}
 	return dependency.RefuseCycle(ctx, k.Access, k.Peers, c)
@@ -33,6 +35,7 @@ func Dependencies(
 	if len(needs) == 0 {
 		return nil, nil
 	}
+
 	headers, err := dependency.Headers(ctx, s, needs)
 	if cluster.ReasonOf(err) == cluster.Forbidden && !applying {
 		return []fault.Warning{{
@@ -44,9 +47,12 @@ func Dependencies(
 	if err != nil {
 		return nil, err
 	}
+
 	if lines := phrase.Indented(" ", dependency.Unready(needs, headers)); len(lines) > 0 {
 		warnings = append(warnings, fault.Warning{
-			Title: fmt.Sprintf("Component %s will wait for %s", c, phrase.Counted(len(lines), "dependency", "dependencies")),
+			Title: fmt.Sprintf(
+				"Component %s will wait for %s", c, phrase.Counted(len(lines), "dependency", "dependencies"),
+			),
 			Lines: append(lines, fmt.Sprintf(" The apply starts when they are ready, and fails if that takes longer than ready_timeout (%s).",
 				phrase.ShortDuration(c.ReadyTimeout)), " "+dependency.OrderAdvice),
 		})

@@ -21,10 +21,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// checkDependsOn checks which objects depend on which others. It returns an error for each cycle, for
-// each dependency that contradicts the waves, and for each one that exists neither in the component nor
-// in the cluster. The plan also gets the objects of others, because the apply waits for them.
-func checkDependsOn(ctx context.Context, s *session.Access, rendered *desired.Rendered, set *decide.ChangeSet) ([]error, error) {
+// checkDependsOn checks the annotation depends-on. If objects form a cycle, that is the only problem it returns.
+// Otherwise, it returns one for each dependency that contradicts the waves, or that exists neither in the
+// component nor in the cluster. It adds the objects of others to set.Awaited, because the apply waits for them.
+func checkDependsOn(
+	ctx context.Context, s *session.Access, rendered *desired.Rendered, set *decide.ChangeSet,
+) ([]error, error) {
 	own := map[object.ID]*decide.Change{}
 	nodes := make([]order.Node, len(set.Changes))
 	for i, change := range set.Changes {
@@ -35,9 +37,11 @@ func checkDependsOn(ctx context.Context, s *session.Access, rendered *desired.Re
 			Defines:   crd.KindInManifest(change.Object, change.Live),
 		}
 	}
+
 	if cycle := order.Cycle(nodes); cycle != nil {
 		return []error{cycleError(own[cycle[0]], cycle)}, nil
 	}
+
 	var problems []error
 	for _, change := range set.Changes {
 		for _, id := range change.Policies.DependsOn {
@@ -56,7 +60,8 @@ func checkDependsOn(ctx context.Context, s *session.Access, rendered *desired.Re
 	return problems, nil
 }
 
-// dependencyError returns the error of an object whose dependency contradicts the waves or, if needed is nil, does not exist.
+// dependencyError returns the error of an object whose dependency contradicts the waves or, if needed is nil, does
+// not exist.
 func dependencyError(change, needed *decide.Change, problem error, prefix string) error {
 	invalid := &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Invalid order", Err: problem}
 	switch {
@@ -64,9 +69,13 @@ func dependencyError(change, needed *decide.Change, problem error, prefix string
 		invalid.Title = "Dependency does not exist"
 		invalid.Advice = "Add the resource that creates it to depends_on, or remove it from the annotation config.kubernetes.io/depends-on."
 	case change.Policies.ApplyOrder < needed.Policies.ApplyOrder:
-		invalid.Advice = fmt.Sprintf("Give it the annotation %s/apply-order: \"%d\".", prefix, needed.Policies.ApplyOrder)
+		invalid.Advice = fmt.Sprintf(
+			"Give it the annotation %s/apply-order: \"%d\".", prefix, needed.Policies.ApplyOrder,
+		)
 	default:
-		invalid.Advice = fmt.Sprintf("Give it the annotation %s/delete-order: \"%d\".", prefix, needed.Policies.DeleteOrder)
+		invalid.Advice = fmt.Sprintf(
+			"Give it the annotation %s/delete-order: \"%d\".", prefix, needed.Policies.DeleteOrder,
+		)
 	}
 	return invalid
 }
@@ -78,12 +87,16 @@ func (a absentDependency) Error() string {
 	return fmt.Sprintf("it depends on %s, which exists neither in the component nor in the cluster", object.ID(a))
 }
 
-// deferAbsent turns the problems about absent dependencies into notices, because the run may still create these objects.
+// deferAbsent turns the problems about absent dependencies into notices, because the run may still create these
+// objects.
 func deferAbsent(problems []error) (rest []error, notices []notice.Notice) {
 	for _, problem := range problems {
 		of, _ := errors.AsType[*fault.ObjectError](problem)
 		if absent, ok := errors.AsType[absentDependency](problem); ok {
-			notices = append(notices, notice.Unchecked([]*decide.Change{{Want: &component.Want{ID: of.ID}, Unchecked: absent.Error()}})...)
+			notices = append(notices, notice.Unchecked([]*decide.Change{{
+				Want:      &component.Want{ID: of.ID},
+				Unchecked: absent.Error(),
+			}})...)
 		} else {
 			rest = append(rest, problem)
 		}
@@ -91,26 +104,33 @@ func deferAbsent(problems []error) (rest []error, notices []notice.Notice) {
 	return rest, notices
 }
 
+// cycleError reports a cycle of depends-on annotations as a problem of one of its objects.
 func cycleError(change *decide.Change, cycle []object.ID) error {
 	names := make([]string, len(cycle))
 	for i, id := range cycle {
 		names[i] = id.String()
 	}
-	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Objects depend on each other",
-		Err: errors.New(strings.Join(names, " -> ")), Advice: "Remove one of these dependencies (annotation config.kubernetes.io/depends-on)."}
+	return &fault.ObjectError{
+		ID:     change.ID,
+		Origin: change.Origin,
+		Title:  "Objects depend on each other",
+		Err:    errors.New(strings.Join(names, " -> ")),
+		Advice: "Remove one of these dependencies (annotation config.kubernetes.io/depends-on).",
+	}
 }
 
-// contradiction returns an error if the waves of two objects contradict their dependency.
+// contradiction returns an error if the waves would apply an object before the one it needs, or delete it
+// afterwards. needed is nil if it is not in the component.
 func contradiction(change, needed *decide.Change) error {
 	switch {
 	case needed == nil:
 		return nil
 	case change.Policies.ApplyOrder < needed.Policies.ApplyOrder:
-		return fmt.Errorf("its apply-order %d is lower than that of %s (%d), which it depends on", change.Policies.ApplyOrder, needed.ID,
-			needed.Policies.ApplyOrder)
+		return fmt.Errorf("its apply-order %d is lower than that of %s (%d), which it depends on",
+			change.Policies.ApplyOrder, needed.ID, needed.Policies.ApplyOrder)
 	case change.Policies.DeleteOrder > needed.Policies.DeleteOrder:
-		return fmt.Errorf("its delete-order %d is higher than that of %s (%d), which it depends on", change.Policies.DeleteOrder, needed.ID,
-			needed.Policies.DeleteOrder)
+		return fmt.Errorf("its delete-order %d is higher than that of %s (%d), which it depends on",
+			change.Policies.DeleteOrder, needed.ID, needed.Policies.DeleteOrder)
 	}
 	return nil
 }
@@ -118,17 +138,22 @@ func contradiction(change, needed *decide.Change) error {
 // awaitOther adds an object to the plan that does not belong to the component, but that an object of the
 // component depends on. It returns a problem if that object does not exist.
 func awaitOther(
-	ctx context.Context, s *session.Access, rendered *desired.Rendered, set *decide.ChangeSet, change *decide.Change, id object.ID,
+	ctx context.Context, s *session.Access, rendered *desired.Rendered, set *decide.ChangeSet, change *decide.Change,
+	id object.ID,
 ) (problem, err error) {
 	if i := slices.IndexFunc(set.Awaited, func(c *decide.Change) bool { return c.ID == id }); i >= 0 {
+		// The apply waits for it already, but has to do so no later than in this object's wave. Change a copy,
+		// because the request shares the original.
 		awaited, want := *set.Awaited[i], *set.Awaited[i].Want
 		want.Policies.ApplyOrder = min(want.Policies.ApplyOrder, change.Policies.ApplyOrder)
 		awaited.Want, set.Awaited[i] = &want, &awaited
 		return nil, nil
 	}
+
 	if rendered.Awaits(id.String()) {
 		return nil, nil
 	}
+
 	missing := absentDependency(id)
 	served, err := s.Cluster.Catalog.TypeFor(ctx, id.GroupKind().WithVersion(""))
 	if err != nil {
@@ -137,21 +162,33 @@ func awaitOther(
 		}
 		return nil, s.ConnectionError(err)
 	}
+
 	live, unknown, err := readOther(ctx, s, served, id)
 	if err != nil {
 		return nil, err
 	}
+
+	// Only an object that is known to be absent is a problem. One that cannot be read now may exist.
 	if unknown == "" && live == nil {
 		return missing, nil
 	}
+
 	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(served.GVK)
 	obj.SetNamespace(id.Namespace)
 	obj.SetName(id.Name)
-	set.Awaited = append(set.Awaited, &decide.Change{Action: decide.Await, Want: &component.Want{
-		Key: id.String(), ID: id, Type: served, Object: obj, Origin: change.Origin, Policies: component.Policies{
-			ApplyOrder: change.Policies.ApplyOrder,
+	set.Awaited = append(set.Awaited, &decide.Change{
+		Action: decide.Await,
+		Want: &component.Want{
+			Key:    id.String(),
+			ID:     id,
+			Type:   served,
+			Object: obj,
+			Origin: change.Origin,
+			Policies: component.Policies{
+				ApplyOrder: change.Policies.ApplyOrder,
+			},
 		},
-	}})
+	})
 	return nil, nil
 }

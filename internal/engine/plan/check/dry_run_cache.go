@@ -83,19 +83,23 @@ func (c *DryRunCache) Save() {
 	c.unsaved = nil
 }
 
+// load reads the key and the entries that have not expired, on its first call. The caller must hold the lock.
 func (c *DryRunCache) load() {
 	if c.loaded {
 		return
 	}
+
 	c.loaded, c.entries = true, map[string]time.Time{}
 	if c.dir == "" {
 		return
 	}
+
 	c.key = c.loadKey()
 	text, err := os.ReadFile(c.file())
 	if err != nil {
 		return
 	}
+
 	lines := 0
 	for line := range strings.Lines(string(text)) {
 		lines++
@@ -107,6 +111,8 @@ func (c *DryRunCache) load() {
 			delete(c.entries, key)
 		}
 	}
+
+	// Save only appends, so shorten the file once most of its lines are expired or repeated.
 	if lines > 2*len(c.entries) {
 		c.rewrite()
 	}
@@ -119,10 +125,12 @@ func (c *DryRunCache) rewrite() {
 	for key, added := range c.entries {
 		text = fmt.Appendf(text, "%d %s\n", added.Unix(), key)
 	}
+
 	temporary, err := os.CreateTemp(c.dir, "passed-*")
 	if err != nil {
 		return
 	}
+
 	_, err = temporary.Write(text)
 	if err = errors.Join(err, temporary.Close()); err == nil {
 		err = os.Rename(temporary.Name(), c.file())
@@ -132,6 +140,7 @@ func (c *DryRunCache) rewrite() {
 	}
 }
 
+// loadKey returns the secret key of the hashes, and creates it if necessary. It returns nil if that fails.
 func (c *DryRunCache) loadKey() []byte {
 	path := filepath.Join(c.dir, "key")
 	if key, err := os.ReadFile(path); err == nil && len(key) == 32 {

@@ -9,28 +9,36 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
-// tryImmutable tries to recreate an object whose update the API server has refused because of an
-// immutable field. That needs the policy recreate-if-immutable, unless only volumeClaimTemplates grow.
+// tryImmutable tries to recreate an object whose update the API server has refused because of an immutable field.
+// That needs the policy recreate-if-immutable, unless only volumeClaimTemplates grow, or the object is a PVC that
+// was never bound. If it may not be recreated, the refusal is returned.
 func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refusal error) (send.Prediction, error) {
 	by := send.AuthorOf(t.base.Found)
-	var first *decide.Change
+	// A StatefulSet that keeps its pods is updated as far as possible before it is recreated.
+	var firstUpdate *decide.Change
 	switch {
 	case !send.KeepsPods(change):
+		// Any other object is recreated in one step.
 	case change.MayBeRecreated(t.access.Options.FieldManager):
-		first = send.MutablePart(t.access, change)
+		firstUpdate = send.MutablePart(t.access, change)
 	default:
-		first = send.WithoutGrowth(t.access, change)
+		// Without the policy, only the sizes of the PVC templates may be in the way. The dry run below refuses any
+		// other immutable change.
+		firstUpdate = send.WithoutGrowth(t.access, change)
 	}
-	if first == nil && !change.MayBeRecreated(t.access.Options.FieldManager) {
+
+	if firstUpdate == nil && !change.MayBeRecreated(t.access.Options.FieldManager) {
 		return send.Prediction{}, refusal
 	}
+
 	var updated send.Prediction
-	if first != nil {
+	if firstUpdate != nil {
 		var err error
-		if updated, err = send.TryUpdate(ctx, t.access, by, first); err != nil {
+		if updated, err = send.TryUpdate(ctx, t.access, by, firstUpdate); err != nil {
 			return updated, err
 		}
 	}
+
 	change.Action, change.Immutable = decide.Recreate, true
 	_, err := send.TryUpdate(ctx, t.access, by, change)
 	return send.Prediction{Pods: updated.Pods}, err

@@ -40,6 +40,7 @@ func KeepUnnamedData(
 	keep := "annotate the custom resource with " + s.Options.AnnotationPrefix + "/delete-policy: orphan"
 	for _, removal := range removals {
 		obj := live[removal.Item.ID]
+		// A StatefulSet is deleted in any case. PVCs that are not announced, or marked to be kept, then stay.
 		if obj == nil || removal.Orphan || removal.Item.ID.GroupKind() == object.StatefulSetKind {
 			continue
 		}
@@ -47,6 +48,7 @@ func KeepUnnamedData(
 		if err != nil {
 			return nil, s.ConnectionError(err)
 		}
+
 		if cluster.Refusal(dataOwner, nil, consent.NamedLosses) != nil {
 			removal.KeepData()
 			orphaned = append(orphaned, removal)
@@ -61,13 +63,20 @@ func KeepUnnamedData(
 // keep says how to prevent the deletion.
 func (c Consent) refuseProtectedPVCs(s *session.Access, dataOwner loss.DataOwner, keep string) error {
 	observe.ReadPVCPolicies(s, dataOwner.PVCs)
-	protected := slices.DeleteFunc(loss.Of(dataOwner, nil), func(pvc loss.Data) bool { return !component.DeletePolicy(pvc.Policy).Keeps(c.Deletion) })
+	protected := slices.DeleteFunc(loss.Of(dataOwner, nil), func(pvc loss.Data) bool {
+		return !component.DeletePolicy(pvc.Policy).Keeps(c.Deletion)
+	})
 	if len(protected) == 0 || c.SkipSafeguards {
 		return nil
 	}
+
 	annotation := s.Options.AnnotationPrefix + "/delete-policy"
-	return &fault.ObjectError{ID: dataOwner.ID, Title: "A PVC that must be kept would be deleted",
+	return &fault.ObjectError{
+		ID:    dataOwner.ID,
+		Title: "A PVC that must be kept would be deleted",
 		Err: fmt.Errorf("deleting it would also delete %s, which %s marked to be kept",
 			phrase.Listed(loss.Keys(protected)), phrase.Plural(len(protected), "is", "are")),
-		Advice: "To keep the data, " + keep + ". To delete the data, annotate each PVC with " + annotation + ": delete. Nothing was deleted."}
+		Advice: "To keep the data, " + keep + ". To delete the data, annotate each PVC with " + annotation +
+			": delete. Nothing was deleted.",
+	}
 }

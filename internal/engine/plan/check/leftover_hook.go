@@ -27,12 +27,15 @@ func (o *owners) isLeftover(ctx context.Context, change *decide.Change, ownershi
 	return !running, err
 }
 
-// adoptsApplication reports whether a workload has existed before the component. A failed apply may have adopted it already.
+// adoptsApplication reports whether a workload has existed before the component. A failed apply may have adopted
+// it already.
 func (o *owners) adoptsApplication(ctx context.Context) (bool, error) {
 	for _, want := range o.wants {
+		// No object can exist of a kind that the cluster does not serve.
 		if served := want.Type.Resource.Resource != ""; !served || !want.IsApplication() {
 			continue
 		}
+
 		live, err := o.Access.Get(ctx, want.Type, want.ID)
 		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
 			return false, err
@@ -48,8 +51,10 @@ func (o *owners) adoptsApplication(ctx context.Context) (bool, error) {
 func (o *owners) isAdopted(live *unstructured.Unstructured) bool {
 	switch owner := o.Access.OwnerLabels().OwnerOf(live); owner.Hash {
 	case "":
+		// No component owns it.
 		return true
 	case o.Owner.Hash:
+		// It belongs to this component, which may have adopted it in a failed apply.
 		return o.Access.OwnerLabels().IsAdopted(live) && !o.replaced
 	default:
 		return !o.options.replaces(owner.ID)

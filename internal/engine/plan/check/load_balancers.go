@@ -21,10 +21,12 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 	case f.request.Replaced && base.Record == nil:
 		return f.unrecordedLoadBalancers(ctx)
 	case f.request.Replaced:
+		// A replacement deletes the Services of the old component, also those that the new one has.
 		return f.deletedLoadBalancers(base.Record.Removals(), notice.ServiceReplaced)
 	case base.CreateFindsRecord() && !record.IsComplete(base.Record):
 		return nil // Nobody uses the address of a failed first installation yet.
 	}
+
 	for _, change := range f.changeSet.Changes {
 		switch {
 		case !traffic.HasLoadBalancer(change.Live):
@@ -34,17 +36,21 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceRetyped))
 		}
 	}
+
 	for _, unwanted := range f.unwanted.deleted {
 		if traffic.HasLoadBalancer(unwanted.Live) {
 			notices = append(notices, notice.LoadBalancerEnds(unwanted.Removal.Item.ID, notice.ServiceDeleted))
 		}
 	}
+
+	// While the names of objects are unknown, a Service that seems to be removed may stay.
 	if f.request.Preview.Planned.UnknownNames {
 		return notices
 	}
 	return append(notices, f.deletedLoadBalancers(f.changeSet.Removals, notice.ServiceDeleted)...)
 }
 
+// deletedLoadBalancers names the Services with a load balancer that the removals delete.
 func (f *findings) deletedLoadBalancers(removals []*record.Removal, why notice.BalancerEnd) (notices []notice.Notice) {
 	for _, removal := range removals {
 		if !removal.Orphan && traffic.HasLoadBalancer(f.live[removal.Item.ID]) {

@@ -20,13 +20,15 @@ import (
 // create has left to be purged. No plan can name the PVCs that such a custom resource will own.
 func newDataToPurge(req Request, changes []*decide.Change) (own loss.NamedLosses) {
 	for _, change := range changes {
-		fromFailedCreate := req.Preview.Baseline.IsCreate() && change.Recorded != nil && change.Recorded.PurgeOrder != nil
+		fromFailedCreate := req.Preview.Baseline.IsCreate() && change.Recorded != nil &&
+			change.Recorded.PurgeOrder != nil
 		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 		replaced := change.Action == decide.Recreate || terminating
 		mayHoldData := loss.IsData(change.ID.GroupKind()) || loss.IsCustom(change.ID.GroupKind())
 		switch {
 		case change.Policies.PurgeOrder == nil || !mayHoldData:
 		case change.Live == nil, fromFailedCreate, replaced && !req.Preview.Baseline.IsCreate():
+			// The object that is purged is one that this apply, or the failed create, has made.
 			own = append(own, loss.Data{ID: change.ID})
 		}
 	}
@@ -35,27 +37,41 @@ func newDataToPurge(req Request, changes []*decide.Change) (own loss.NamedLosses
 
 // refuseLosses returns an error for each write that would destroy data which the plan does not name. The
 // apply would refuse these writes, too, but only after it has changed other objects.
-func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, namedLosses, purged loss.NamedLosses) (problems []error) {
+func refuseLosses(
+	ctx context.Context,
+	s *session.Access,
+	req Request,
+	changes []*decide.Change,
+	namedLosses, purged loss.NamedLosses,
+) (problems []error) {
 	var pvcs cluster.PVCLists
 	for _, change := range changes {
 		if req.Replaced || change.Live == nil || !loss.IsDataOwner(change.ID.GroupKind()) {
 			continue // A replacement first orphans the data, and then plans again.
 		}
+
+		// The content is known only at apply, has been written already, or is not written at all.
 		if req.Preview.Desired.UsesUnknown[change.Key] || req.Done[change.ID] || change.KeepsContent() {
 			continue
 		}
+
+		// Its purge counts as announced. That does not cover a recreation, which first deletes the existing data.
 		if change.Action != decide.Recreate && purged.Covers(loss.Data{ID: change.ID}) {
 			continue
 		}
-		if err := refuseDeletion(ctx, s, &pvcs, change, req.consent(namedLosses)); err != nil || !loss.HasRules(change.ID.GroupKind()) {
+		if err := refuseDeletion(ctx, s, &pvcs, change, req.consent(namedLosses)); err != nil ||
+			!loss.HasRules(change.ID.GroupKind()) {
 			problems = append(problems, err)
 			continue
 		}
+
+		// A mere write to a StatefulSet or a volume can destroy data, as with whenScaled: Delete.
 		err := refuseWrite(ctx, s, req, change, namedLosses)
 		if cluster.IsUnnamedLoss(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
 			// Only its reapply interval has passed, which no plan can announce.
 			change.Action, err = decide.Keep, nil
 		}
+
 		problems = append(problems, err)
 	}
 	return problems
@@ -63,41 +79,62 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 
 // refuseDeletion returns an error if an object is recreated or purged with data that the plan does not name,
 // or that is marked to be kept.
-func refuseDeletion(ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, change *decide.Change, consent Consent) error {
+func refuseDeletion(
+	ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, change *decide.Change, consent Consent,
+) error {
 	purged := change.Policies.PurgeOrder != nil && !change.IsOwnedByOthers()
 	deleted := change.Action == decide.Recreate || purged
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
 		return nil
 	}
+
 	dataOwner, err := pvcs.DataOwner(ctx, s.Cluster, change.Live)
 	if err != nil {
 		return s.ConnectionError(err)
 	}
+
 	prefix, what := s.Options.AnnotationPrefix, "its data"
 	lost := consent.NamedLosses.Lacks(loss.Of(dataOwner, nil))
 	if len(lost) == 0 {
-		return consent.refuseProtectedPVCs(s, dataOwner, "remove the update policy recreate or the annotation "+prefix+"/purge-order")
+		return consent.refuseProtectedPVCs(
+			s, dataOwner, "remove the update policy recreate or the annotation "+prefix+"/purge-order",
+		)
 	}
+
 	if dataOwner.OwnsPVCs() {
 		what = "the data of " + phrase.Listed(loss.Keys(lost))
 	}
+
 	if change.Immutable {
-		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedLossTitle,
-			Err: fmt.Errorf("the change affects an immutable field, and recreating the object would delete %s", what),
+		return &fault.ObjectError{
+			ID:     change.ID,
+			Origin: change.Origin,
+			Title:  cluster.UnnamedLossTitle,
+			Err: fmt.Errorf(
+				"the change affects an immutable field, and recreating the object would delete %s", what,
+			),
 			Advice: "Revert the field, or add an object with another name and copy the data to it. " +
-				"To delete the data, annotate the object with " + prefix + "/update-policy: recreate."}
+				"To delete the data, annotate the object with " + prefix + "/update-policy: recreate.",
+		}
 	}
-	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedLossTitle,
+
+	return &fault.ObjectError{
+		ID:     change.ID,
+		Origin: change.Origin,
+		Title:  cluster.UnnamedLossTitle,
 		Err: fmt.Errorf("its annotation %[1]s/update-policy: recreate or %[1]s/purge-order would delete %[2]s. The plan has "+
 			"not announced that, because the object is newer than the plan, is not yet part of the component, or has a delete policy that "+
 			"keeps it",
 			prefix, what),
 		Advice: "To keep the data, remove the annotation. To delete it, first apply the object as it is, with the annotation " +
-			prefix + "/delete-policy: delete. Then plan the change again."}
+			prefix + "/delete-policy: delete. Then plan the change again.",
+	}
 }
 
 // refuseWrite returns an error if a write of a StatefulSet or a volume destroys data that the plan does not name.
-func refuseWrite(ctx context.Context, s *session.Access, req Request, change *decide.Change, namedLosses loss.NamedLosses) (err error) {
+func refuseWrite(
+	ctx context.Context, s *session.Access, req Request, change *decide.Change, namedLosses loss.NamedLosses,
+) (err error) {
 	live := observe.SnapshotOf(s, change.Live, send.AdoptionOf(change))
 	switch change.Action {
 	case decide.Patch:
@@ -105,6 +142,7 @@ func refuseWrite(ctx context.Context, s *session.Access, req Request, change *de
 		if change.Recorded != nil {
 			undo = change.Recorded.Undo
 		}
+
 		if live, err = observe.PatchedSnapshotOf(s, change.Live, req.Preview.Baseline.Owner, undo); err != nil {
 			return nil //nolint:nilerr // The check of the patch has reported it.
 		}
@@ -112,7 +150,9 @@ func refuseWrite(ctx context.Context, s *session.Access, req Request, change *de
 	default:
 		return nil
 	}
+
 	after := decide.RulesAfter(live, change.Want)
+	// Only with whenScaled: Delete do the PVCs of the StatefulSet have to be listed.
 	if after.DeletesSurplusPVCs() {
 		live.DataOwner, err = s.Cluster.DataOwner(ctx, change.Live)
 		if err != nil {

@@ -20,11 +20,13 @@ func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Wan
 		if here.Record != nil {
 			item = here.Record.Find(want.ID)
 		}
+
 		shared := item != nil && item.OwnedByOthers
 		onlyIfAbsent := item == nil && want.Policies.Reconcile == component.ReconcileIfAbsent
 		if want.IsPatch() || shared || onlyIfAbsent {
 			continue
 		}
+
 		note := tracker.Gain
 		if item == nil && want.ID.GroupKind() == crd.Kind && want.Policies.Adoption != component.AdoptAlways {
 			note = tracker.Share
@@ -35,13 +37,17 @@ func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Wan
 
 // announceDeletions tells the other components of the run which objects this one deletes. It returns an
 // error for each object that another component gets, unless the order of both is known.
-func announceDeletions(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal, applying bool, prefix string) []error {
+func announceDeletions(
+	tracker *moves.Tracker, owner component.Owner, removals []*record.Removal, applying bool, prefix string,
+) []error {
 	var problems []error
 	for _, removal := range removals {
 		if removal.Orphan {
 			continue
 		}
+
 		at, by := moves.ObjectOf(owner, removal.Item.ID), moves.Loss{Owner: owner.ID}
+		// Only a plan refuses the move. An apply still notes the deletion for the others.
 		if getter := tracker.Lose(at, by); getter != "" && !applying {
 			problems = append(problems, moveError(removal.Item.ID, by, getter, prefix))
 		}
@@ -53,7 +59,9 @@ func announceDeletions(tracker *moves.Tracker, owner component.Owner, removals [
 // one is to adopt.
 func (o *owners) checkGain(change *decide.Change) error {
 	by, found := o.Peers.Moves.Loser(moves.ObjectOf(o.Owner, change.ID))
-	if !found || o.options.Apply || by.Owner == o.Owner.ID || by.Owner != o.Access.OwnerLabels().OwnerOf(change.Live).ID {
+	// Only the deletion by another component that owns the live object puts it at risk.
+	if !found || o.options.Apply || by.Owner == o.Owner.ID ||
+		by.Owner != o.Access.OwnerLabels().OwnerOf(change.Live).ID {
 		return nil
 	}
 	return moveError(change.ID, by, o.Owner.ID, o.Access.Options.AnnotationPrefix)
@@ -69,35 +77,50 @@ func (o *owners) checkCreate(change *decide.Change) error {
 	if o.options.Apply {
 		return nil
 	}
+
 	at := moves.ObjectOf(o.Owner, change.ID)
 	if change.Policies.Adoption == component.AdoptAlways && o.Peers.Moves.Gainer(at, o.Owner.ID) != "" {
 		change.CreateOrAdopt = true // The other component may create it first.
 	}
-	if change.ID.GroupKind() == crd.Kind || change.Policies.PurgeOrder != nil || change.Policies.Adoption == component.AdoptAlways ||
+
+	// With if-absent, the second component leaves the object to the first.
+	if change.ID.GroupKind() == crd.Kind || change.Policies.PurgeOrder != nil ||
+		change.Policies.Adoption == component.AdoptAlways ||
 		change.Policies.Reconcile == component.ReconcileIfAbsent {
 		return nil
 	}
+
 	first := o.Peers.Moves.Create(at, o.Owner.ID)
 	if first == o.Owner.ID {
 		return nil
 	}
-	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two components contain the same object",
-		Err: fmt.Errorf("component %s creates it in the same run", moves.ComponentOf(first)),
+
+	return &fault.ObjectError{
+		ID:     change.ID,
+		Origin: change.Origin,
+		Title:  "Two components contain the same object",
+		Err:    fmt.Errorf("component %s creates it in the same run", moves.ComponentOf(first)),
 		Advice: "Remove the object from one of the two components. To share it, give it the annotation " +
-			o.Access.Options.AnnotationPrefix + "/reconcile-policy: if-absent in both."}
+			o.Access.Options.AnnotationPrefix + "/reconcile-policy: if-absent in both.",
+	}
 }
 
 // moveError returns the error of an object that moves between two components without an order. It
 // says how to move the object.
 func moveError(id object.ID, by moves.Loss, getter, prefix string) error {
 	from, to := moves.ComponentOf(by.Owner), moves.ComponentOf(getter)
-	problem := &fault.ObjectError{ID: id, Title: "Moved object would be deleted",
-		Err: fmt.Errorf("it moves from component %s to component %s, and nothing ensures that component %s is applied first", from, to, to)}
+	problem := &fault.ObjectError{
+		ID:    id,
+		Title: "Moved object would be deleted",
+		Err:   fmt.Errorf("it moves from component %s to component %s, and nothing ensures that component %s is applied first", from, to, to),
+	}
+
 	if by.Destroyed {
 		problem.Advice = fmt.Sprintf("This run destroys component %s. To keep the object, first apply delete_policy = \"Orphan\" to that "+
 			"component, and then destroy it.", from)
 		return problem
 	}
+
 	problem.Advice = fmt.Sprintf("In the resource of component %s, add the resource of component %s to depends_on. "+
 		"In component %[2]s, annotate each object with %[3]s/adoption-policy: always, or set adoption_policy = \"Always\" for one apply only. "+
 		"If depends_on causes a cycle, move the object in two runs: first annotate it with %[3]s/delete-policy: orphan, then move it.",

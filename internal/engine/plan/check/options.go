@@ -19,8 +19,8 @@ type Options struct {
 	// DispositionOfExisting says what the run does with an existing component that a create finds under its own
 	// name. It may be nil.
 	DispositionOfExisting func(owner string) replacements.Disposition
-	// Unchecked says that the handling of objects is not known yet, so that the plan consists of
-	// the planned values only.
+	// Unchecked says that a policy or a timeout is not known yet, so that the plan consists of the planned values
+	// only.
 	Unchecked bool
 	// Apply says that the plan is applied at once. Then it is complete even if only the record has
 	// to be written.
@@ -63,8 +63,10 @@ func (o Options) DispositionOf(base record.Baseline) replacements.Disposition {
 	case !base.CreateFindsRecord():
 		return replacements.Unclaimed
 	case o.Replaces != nil && o.Replaces.Instance == base.Record.Instance:
+		// Terraform has named the instance that it replaces, and the record is that instance's.
 		return replacements.Replaced
 	case o.DispositionOfExisting != nil && record.IsComplete(base.Record):
+		// Only the plans of the other resources can tell whether it is tainted, or managed by one of them.
 		return o.DispositionOfExisting(base.Record.OwnerID)
 	}
 	return replacements.Unclaimed

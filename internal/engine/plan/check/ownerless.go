@@ -18,11 +18,14 @@ func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*recor
 		if item.ID.GroupKind() != crd.Kind || item.OwnedByOthers || item.IsPatch || !removal.Orphan {
 			continue
 		}
+
 		at := moves.ObjectOf(owner, item.ID)
 		tracker.Release(at, owner.ID)
 		if _, sharer, ok := tracker.Ownerless(at); ok {
 			removal.Stays("component " + moves.ComponentOf(sharer) + " uses it")
-			notices = append(notices, notice.Ownerless(item.ID, moves.ComponentOf(owner.ID), moves.ComponentOf(sharer))...)
+			notices = append(notices, notice.Ownerless(
+				item.ID, moves.ComponentOf(owner.ID), moves.ComponentOf(sharer),
+			)...)
 		}
 	}
 	return notices
@@ -32,13 +35,19 @@ func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*recor
 // any order, so the later plan warns.
 func ownerlessCRDs(_ context.Context, f *findings) []notice.Notice {
 	owner := f.request.Preview.Baseline.Owner
+	// This component may be the one that orphans the CRD.
 	notices := DisownCRDs(f.checker.Peers.Moves, owner, f.existingRemovals)
+
+	// Or it begins to share a CRD whose owner was planned earlier.
 	for _, change := range f.changeSet.Changes {
 		if change.SharedWith == "" || change.Recorded != nil {
 			continue
 		}
+
 		if former, _, ok := f.checker.Peers.Moves.Ownerless(moves.ObjectOf(owner, change.ID)); ok {
-			notices = append(notices, notice.Ownerless(change.ID, moves.ComponentOf(former), moves.ComponentOf(owner.ID))...)
+			notices = append(notices, notice.Ownerless(
+				change.ID, moves.ComponentOf(former), moves.ComponentOf(owner.ID),
+			)...)
 		}
 	}
 	return notices

@@ -21,6 +21,7 @@ func sharesPodSpec(s *session.Access, change *decide.Change) bool {
 	if change.Live == nil {
 		return false
 	}
+
 	template, _ := object.PodTemplateAt(change.ID.GroupKind())
 	spec := template + "/spec"
 	ignored := jsonvalue.ExpandAll(change.Object.Object, change.Ignored)
@@ -28,11 +29,16 @@ func sharesPodSpec(s *session.Access, change *decide.Change) bool {
 	if fields.IsWithin(spec, ignored) || slices.ContainsFunc(ignored, isInSpec) {
 		return true
 	}
+
+	// Look for another field manager that keeps fields in the pod spec after the apply.
 	return slices.ContainsFunc(change.Live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		if entry.FieldsV1 == nil || entry.Manager == s.Options.FieldManager || send.TakesOver(s, change)(entry) {
 			return false
 		}
-		_, manages := jsonvalue.ValueAt(jsonvalue.Object(entry.FieldsV1.GetRawString()), strings.ReplaceAll(spec, "/", "/f:"))
+
+		_, manages := jsonvalue.ValueAt(
+			jsonvalue.Object(entry.FieldsV1.GetRawString()), strings.ReplaceAll(spec, "/", "/f:"),
+		)
 		return manages
 	})
 }
@@ -56,8 +62,10 @@ func withoutHiddenValues(message, stateJSON string) string {
 	if slices.ContainsFunc(masked, coversAmounts.MatchString) {
 		message = quotedAmount.ReplaceAllString(message, "$1: (sensitive),")
 	}
+
 	return quotedValue.ReplaceAllStringFunc(message, func(cause string) string {
 		kind, value, _ := strings.Cut(cause, ": ")
+		// A string that the plan shows anyway is no secret. Numbers are always masked.
 		if strings.HasPrefix(value, `"`) && strings.Contains(stateJSON, value) {
 			return cause
 		}

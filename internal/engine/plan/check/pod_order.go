@@ -26,6 +26,7 @@ func (t turn) isAfter(other turn) bool {
 	if t.event != "" && other.event != "" {
 		return component.CompareHooks(t.want, other.want) > 0
 	}
+	// Within one apply-order, the hooks that run alone come before the wave.
 	byOrder := cmp.Compare(t.want.Policies.ApplyOrder, other.want.Policies.ApplyOrder)
 	return byOrder > 0 || byOrder == 0 && other.event != ""
 }
@@ -47,11 +48,15 @@ func turnOf(p preview.Preview, change *decide.Change, all []*decide.Change) (_ t
 		if step.Key != change.Key || !p.Planned.Hooks.IsDue(step) {
 			continue
 		}
+
 		first := turn{want: step.Want, event: step.Event}
-		needed := slices.ContainsFunc(all, func(other *decide.Change) bool { return slices.Contains(other.Policies.DependsOn, change.ID) })
+		needed := slices.ContainsFunc(all, func(other *decide.Change) bool {
+			return slices.Contains(other.Policies.DependsOn, change.ID)
+		})
 		if step.JoinsWave(needed) {
 			first.event = ""
 		}
+
 		if change.Hook != nil || own.isAfter(first) {
 			return first, true
 		}
@@ -70,11 +75,13 @@ type lateRequirement struct {
 // lateRequirementsOf returns what the pods of a workload would wait for in vain, unless it exists already.
 func lateRequirementsOf(p preview.Preview, t *podTrial, all []*decide.Change) (late []lateRequirement) {
 	awaited, written := turnOf(p, t.change, all)
-	if !written || !holdsUp(p.Component, t.change, awaited) {
+	if !written || !blocksLaterTurns(p.Component, t.change, awaited) {
 		return nil
 	}
+
 	for _, required := range object.RequiredBy(t.pod) {
 		i := slices.IndexFunc(all, func(change *decide.Change) bool { return change.ID == required.ID })
+		// The component does not write it, or Kubernetes creates it together with the namespace.
 		if i < 0 || object.ComesWithNamespace(required.ID.Kind, required.ID.Name) {
 			continue
 		}
@@ -85,9 +92,9 @@ func lateRequirementsOf(p preview.Preview, t *podTrial, all []*decide.Change) (l
 	return late
 }
 
-// holdsUp reports whether later turns wait for the pods of a workload. Like Helm, an apply does not wait for a
+// blocksLaterTurns reports whether later turns wait for the pods of a workload. Like Helm, an apply does not wait for a
 // Deployment that runs as a hook.
-func holdsUp(c component.Component, workload *decide.Change, at turn) bool {
+func blocksLaterTurns(c component.Component, workload *decide.Change, at turn) bool {
 	if at.event != "" {
 		return workload.IsTask()
 	}
@@ -100,14 +107,18 @@ func (r lateRequirement) reason(live *unstructured.Unstructured, waves component
 	lacks := "is created"
 	if live != nil {
 		if len(missingKeys(live, r.Keys)) <= len(missingKeys(r.change.Object, r.Keys)) {
+			// The apply adds no missing key, so the order makes no difference.
 			return ""
 		}
+
 		lacks = "gets a required key"
 	}
 	order := r.awaited.want.Policies.ApplyOrder
 	if r.awaited.event != "" {
+		// A hook runs before the wave of its order, so the object needs the wave before.
 		order--
 	}
+
 	return fmt.Sprintf(`%s %s only in %s, but the pods need it in %s. Annotate it with %s/apply-order: "%d"`,
 		r.ID, lacks, r.written.describe(waves), r.awaited.describe(waves), prefix, order)
 }

@@ -17,8 +17,10 @@ import (
 // passiveKinds are custom resources that only configure a program, by their group. They usually have the name
 // of their release, as Secrets and PVCs do.
 var passiveKinds = map[string][]string{
-	"gateway.networking.k8s.io": {"HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute", "ReferenceGrant", "BackendTLSPolicy"},
-	"monitoring.coreos.com":     {"ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig", "PrometheusRule"},
+	"gateway.networking.k8s.io": {
+		"HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute", "ReferenceGrant", "BackendTLSPolicy",
+	},
+	"monitoring.coreos.com": {"ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig", "PrometheusRule"},
 }
 
 // mayCreateObjects reports whether an operator may create other objects for those of a kind.
@@ -59,26 +61,30 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 // A name in the user's values is usually that of an object which the user provides. Then it takes a further
 // sign: the role is a hook, or some program gets to know the name.
 func roleMayProvide(changes []*decide.Change, id object.ID, values map[string]any) bool {
+	// Keep the roles and bindings that allow the creation of such a Secret or ConfigMap in its namespace.
 	roles := slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
 		namespace := change.Object.GetNamespace()
 		elsewhere := namespace != "" && namespace != id.Namespace
-		return change.ID.Group != rbacv1.GroupName || elsewhere || !object.IsConfig(id) || !letsCreate(change.Object, strings.ToLower(id.Kind)+"s")
+		return change.ID.Group != rbacv1.GroupName || elsewhere || !object.IsConfig(id) ||
+			!letsCreate(change.Object, strings.ToLower(id.Kind)+"s")
 	})
+
 	if len(roles) == 0 {
 		return false
 	}
-	return !isChosen(id.Name, values) ||
+
+	return !isNamedInValues(id.Name, values) ||
 		slices.ContainsFunc(roles, func(role *decide.Change) bool { return role.Hook != nil }) ||
 		slices.ContainsFunc(changes, func(change *decide.Change) bool { return tellsName(change.Object, id.Name) })
 }
 
-// isChosen reports whether values contain a name. The name of a release does not count, because programs
+// isNamedInValues reports whether values contain a name. The name of a release does not count, because programs
 // name their objects after it.
-func isChosen(name string, values map[string]any) bool {
+func isNamedInValues(name string, values map[string]any) bool {
 	isName := func(text string) bool { return text == name }
 	for key, value := range values {
 		if inner, isMap := value.(map[string]any); isMap {
-			if isChosen(name, inner) {
+			if isNamedInValues(name, inner) {
 				return true
 			}
 		} else if key != "fullnameOverride" && key != "nameOverride" && jsonvalue.ContainsText(value, isName) {
@@ -121,6 +127,7 @@ func letsCreate(obj *unstructured.Unstructured, resource string) (lets bool) {
 // setsUp reports whether the command of a Job names an object, or a StatefulSet creates it as a PVC.
 func setsUp(workload *unstructured.Unstructured, id object.ID) bool {
 	if workload.GetKind() != object.JobKind.Kind {
+		// The PVCs of a StatefulSet are named TEMPLATE-STATEFULSET-ORDINAL.
 		return workload.GetKind() == object.StatefulSetKind.Kind && id.GroupKind() == object.PVCKind &&
 			strings.Contains(id.Name, "-"+workload.GetName()+"-")
 	}
@@ -130,14 +137,16 @@ func setsUp(workload *unstructured.Unstructured, id object.ID) bool {
 	})
 }
 
-// requirementsOf returns what the pods of a workload require, and what the manifests of their component do not provide.
+// requirementsOf returns the objects that the pods of a workload require, except those that their component
+// contains or may provide.
 func requirementsOf(pod *corev1.Pod, changes []*decide.Change, values map[string]any) []object.Requirement {
 	// The driver of a secret store can write Secrets when it mounts its volume.
 	syncs := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.CSI != nil })
 	return slices.DeleteFunc(object.RequiredBy(pod), func(r object.Requirement) bool {
 		mayBeSynced := syncs && r.ID.GroupKind() == object.SecretKind
 		return object.ComesWithNamespace(r.ID.Kind, r.ID.Name) || mayBeSynced ||
-			slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == r.ID }) || roleMayProvide(changes, r.ID, values) ||
+			slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == r.ID }) ||
+			roleMayProvide(changes, r.ID, values) ||
 			slices.ContainsFunc(changes, func(change *decide.Change) bool { return mayProvide(change.Object, r.ID) })
 	})
 }

@@ -14,20 +14,25 @@ import (
 // prunedRequirementsOf returns the Secrets, ConfigMaps and accounts that the apply prunes, although the pods of a
 // workload require them, as after existingSecret. The running pods do not notice, so the apply succeeds.
 func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Change) (ids []object.ID) {
-	if _, isWorkload := object.PodTemplateAt(change.ID.GroupKind()); !isWorkload || len(c.pruned) == 0 || change.IsTask() || change.IsOwnedByOthers() {
+	if _, isWorkload := object.PodTemplateAt(change.ID.GroupKind()); !isWorkload || len(c.pruned) == 0 ||
+		change.IsTask() || change.IsOwnedByOthers() {
 		return nil
 	}
+
 	// A stopped or paused workload needs them later.
 	started := change.Object.DeepCopy()
 	for _, field := range []string{"replicas", "suspend", "paused"} {
 		unstructured.RemoveNestedField(started.Object, "spec", field)
 	}
+
 	pod := object.PodOf(started)
 	if pod == nil {
 		return nil
 	}
+
 	pod.Namespace = change.ID.Namespace
 	for _, required := range requirementsOf(pod, c.changes, p.Inputs.Values) {
+		// To start with an empty volume, users stop the workload and remove its PVC.
 		isEmptiedOnPurpose := required.ID.GroupKind() == object.PVCKind && object.PodOf(change.Object) == nil
 		if c.pruned[required.ID] && !isEmptiedOnPurpose {
 			ids = append(ids, required.ID)
@@ -47,9 +52,12 @@ func (c *podChecker) prunedReasons(t *podTrial) (reasons []string) {
 	return reasons
 }
 
-// prunedBy returns the existing objects that leave the manifests and are deleted. No annotation saves one that is terminating.
+// prunedBy returns the existing objects that leave the manifests and are deleted. No annotation saves one that is
+// terminating.
 func prunedBy(f *findings) map[object.ID]bool {
 	pruned := deletedBy(f.existingRemovals)
-	maps.DeleteFunc(pruned, func(id object.ID, _ bool) bool { return f.live[id] == nil || f.live[id].GetDeletionTimestamp() != nil })
+	maps.DeleteFunc(pruned, func(id object.ID, _ bool) bool {
+		return f.live[id] == nil || f.live[id].GetDeletionTimestamp() != nil
+	})
 	return pruned
 }

@@ -36,9 +36,13 @@ func announce(peers *session.Peers, owner component.Owner, changes []*decide.Cha
 // AnnounceDestroy tells the other components of the run which objects the destroy of a component deletes.
 func AnnounceDestroy(peers *session.Peers, id component.Identity, prior record.Prior) {
 	owner := component.Owner{ID: prior.Private.Owner}
-	peers.Changing.Store(session.Operation{Owner: owner.ID, Destroy: true}, deletedBy(record.FromPrivate(id, owner, prior).Removals()))
+	peers.Changing.Store(
+		session.Operation{Owner: owner.ID, Destroy: true},
+		deletedBy(record.FromPrivate(id, owner, prior).Removals()),
+	)
 }
 
+// deletedBy returns the objects that the removals delete, and not those that they orphan.
 func deletedBy(removals []*record.Removal) map[object.ID]bool {
 	deleted := map[object.ID]bool{}
 	for _, removal := range removals {
@@ -69,22 +73,28 @@ func (c otherChange) String() string {
 func (o *owners) otherChanges() (all []otherChange) {
 	for operation, changing := range o.Peers.Changing.All() {
 		for id, deleted := range changing {
+			// Leave out this component's own plan, but not the destroy of an instance with the same owner ID.
 			if operation != (session.Operation{Owner: o.Owner.ID}) {
 				all = append(all, otherChange{id, operation.Owner, deleted})
 			}
 		}
 	}
+
 	var replaced record.Record
 	if former := o.options.Replaces; former != nil {
-		replaced = *record.FromPrivate(component.Identity{}, component.Owner{ID: former.Owner}, record.Prior{Private: *former})
+		replaced = *record.FromPrivate(
+			component.Identity{}, component.Owner{ID: former.Owner}, record.Prior{Private: *former},
+		)
 	} else if o.replaced {
 		replaced = *o.Record
 	}
+
 	for id := range deletedBy(replaced.Removals()) {
 		if !loss.IsData(id.GroupKind()) {
 			all = append(all, otherChange{id, replaced.OwnerID, true})
 		}
 	}
+
 	slices.SortFunc(all, func(a, b otherChange) int { return a.id.Compare(b.id) })
 	return all
 }
@@ -99,19 +109,26 @@ func (o *owners) awaitPlans(ctx context.Context) {
 //
 // A refusal may also be about an object that another component of the run writes or deletes. The plan then
 // only warns. The apply repeats the dry run before it changes anything, until the API server has noticed the change.
-func (x objectChecker) recheckRefused(ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error) error {
+func (x objectChecker) recheckRefused(
+	ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error,
+) error {
 	grace, cancel := context.WithTimeout(ctx, x.access.RecheckGrace)
 	defer cancel()
 	awaitPlans := sync.OnceFunc(func() { x.owners.awaitPlans(ctx) })
 	x.recheckMoved(changes, problems, awaitPlans)
 	for i, change := range changes {
+		// The refusal may be about an object that this apply writes first, or else about one of another component.
 		change.NeedsFirst = explain(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix)
 		if change.NeedsFirst != nil {
-			found[i], problems[i] = x.checkDeferred(ctx, change, "it needs "+change.NeedsFirst.String()+", which the apply writes first")
+			found[i], problems[i] = x.checkDeferred(
+				ctx, change, "it needs "+change.NeedsFirst.String()+", which the apply writes first",
+			)
 		} else if refusal, ok := errors.AsType[*fault.ServerError](problems[i]); ok && dependsOnOthers(refusal) {
 			awaitPlans()
 			found[i], problems[i] = x.checkAfterOthers(ctx, grace, change, problems[i])
 		}
+
+		// A denial that names no such object may still end with a write that the user has ordered before it.
 		if isDenial(problems[i]) {
 			found[i], problems[i] = x.checkDenied(ctx, change, problems[i])
 		}
@@ -131,6 +148,7 @@ func (x objectChecker) recheckMoved(changes []*decide.Change, problems []error, 
 		}
 		return x.owners.checkGain(change)
 	}
+
 	var refused []int
 	for i, problem := range problems {
 		if problem != nil {
@@ -140,6 +158,7 @@ func (x objectChecker) recheckMoved(changes []*decide.Change, problems []error, 
 	if !slices.ContainsFunc(refused, func(i int) bool { return moved(changes[i]) != nil }) {
 		return
 	}
+
 	awaitPlans()
 	for _, i := range refused {
 		problems[i] = cmp.Or(moved(changes[i]), problems[i])
@@ -152,14 +171,18 @@ func dependsOnOthers(err error) bool {
 }
 
 // checkDeferred checks an object whose refusal is only a warning, with the given reason.
-func (x objectChecker) checkDeferred(ctx context.Context, change *decide.Change, deferReason string) ([]notice.Notice, error) {
+func (x objectChecker) checkDeferred(
+	ctx context.Context, change *decide.Change, deferReason string,
+) ([]notice.Notice, error) {
 	x.dryRunner.deferReason = deferReason
 	return x.check(ctx, change, nil, false)
 }
 
 // checkAfterOthers checks a refused object again if another component of the run may resolve the problem. An apply
 // repeats that until grace ends.
-func (x objectChecker) checkAfterOthers(ctx, grace context.Context, change *decide.Change, problem error) ([]notice.Notice, error) {
+func (x objectChecker) checkAfterOthers(
+	ctx, grace context.Context, change *decide.Change, problem error,
+) ([]notice.Notice, error) {
 	refusal, _ := errors.AsType[*fault.ServerError](problem)
 	portOwners := portOwnersOf(ctx, x.access, change, refusal)
 	resolving, found := x.owners.resolvedBy(change, refusal, portOwners)
@@ -170,20 +193,28 @@ func (x objectChecker) checkAfterOthers(ctx, grace context.Context, change *deci
 	case !x.owners.options.Apply:
 		return x.checkDeferred(ctx, change, "the API server refuses it now because of "+resolving.String())
 	}
+
 	retries := cluster.RetryPolicy{cluster.ReasonOf(refusal): cluster.UntilDeadline}
-	notices, err := cluster.Repeat(grace, retries, func() ([]notice.Notice, error) { return x.check(ctx, change, nil, false) })
+	notices, err := cluster.Repeat(grace, retries, func() ([]notice.Notice, error) {
+		return x.check(ctx, change, nil, false)
+	})
+
 	advise(err, fmt.Sprintf("The refusal concerns %s. If that change is enough, add the resource of that component to depends_on, "+
 		"and run terraform apply again.", resolving))
 	return notices, err
 }
 
 // resolvedBy returns the change of another component that a refusal is about.
-func (o *owners) resolvedBy(change *decide.Change, refusal *fault.ServerError, portOwners observe.LiveObjects) (otherChange, bool) {
+func (o *owners) resolvedBy(
+	change *decide.Change, refusal *fault.ServerError, portOwners observe.LiveObjects,
+) (otherChange, bool) {
+	// The port may be held by the component that this one replaces, which is deleted first.
 	for id, service := range portOwners {
 		if owner := o.Access.OwnerLabels().OwnerOf(service).ID; owner != "" && o.options.replaces(owner) {
 			return otherChange{id, owner, true}, true
 		}
 	}
+
 	for _, other := range o.otherChanges() {
 		makesRoom := other.deleted && exceedsQuota(refusal) &&
 			other.id.GroupKind() == change.ID.GroupKind() && other.id.Namespace == change.ID.Namespace
@@ -195,6 +226,8 @@ func (o *owners) resolvedBy(change *decide.Change, refusal *fault.ServerError, p
 	return otherChange{}, false
 }
 
+// exceedsQuota reports whether a refusal comes from a ResourceQuota, and not from a port or address that is in
+// use.
 func exceedsQuota(err error) bool {
 	return cluster.IsTaken(err) && cluster.ReasonOf(err) == cluster.Denied
 }
@@ -204,10 +237,13 @@ func portOwnersOf(ctx context.Context, s *session.Access, change *decide.Change,
 	if !cluster.IsTaken(refusal) || exceedsQuota(refusal) {
 		return nil
 	}
+
 	services, err := s.ProviderCluster().List(ctx, cluster.ServiceType, "", "")
 	if err != nil {
+		// The user may be allowed to list only the Service's own namespace.
 		services, _ = s.ProviderCluster().List(ctx, cluster.ServiceType, change.ID.Namespace, "") // The refusal is the error to report.
 	}
+
 	portOwners := observe.LiveObjects{}
 	for i := range services {
 		if id := object.IDOf(&services[i]); id != change.ID && sharesAddress(change.Object, &services[i]) {
@@ -222,11 +258,16 @@ func adviceIfUnresolved(refusal error, change *decide.Change, portOwners observe
 	const inThisRun = "If a component of this run does that, add its resource to depends_on. " +
 		"If another resource does, first run terraform apply -target=ADDRESS."
 	if role, missing := missingRole(refusal, change); missing {
-		return fmt.Sprintf("The binding refers to %s, which does not exist. Create that role first. %s", role, inThisRun)
+		return fmt.Sprintf(
+			"The binding refers to %s, which does not exist. Create that role first. %s", role, inThisRun,
+		)
 	}
+
 	switch ids := slices.SortedFunc(maps.Keys(portOwners), object.ID.Compare); {
 	case len(ids) > 0:
-		return fmt.Sprintf("%s has this port or address. Choose another one, or change that Service. %s", ids[0], inThisRun)
+		return fmt.Sprintf(
+			"%s has this port or address. Choose another one, or change that Service. %s", ids[0], inThisRun,
+		)
 	case exceedsQuota(refusal):
 		return "Request fewer resources, or raise the quota. " + inThisRun
 	}

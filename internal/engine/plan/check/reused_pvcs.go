@@ -25,10 +25,13 @@ func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
 			continue
 		}
 		former := f.removedWorkloadOf(removal)
+
+		// A replacement deletes the old workloads before it creates the new ones.
 		isDeletedFirst := f.request.Replaced && !former.Orphan && !former.unwanted
 		if len(former.exclusive) == 0 || isDeletedFirst {
 			continue
 		}
+
 		for _, change := range f.changeSet.Changes {
 			problems = append(problems, f.refuseSecondWriter(ctx, change, former))
 		}
@@ -39,7 +42,8 @@ func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
 // removedWorkload is a workload that is no longer in the manifests.
 type removedWorkload struct {
 	*record.Removal
-	// last is the live object. If somebody has just deleted that, its pods can still be ending, and last is its manifest.
+	// last is the live object. If somebody has just deleted that, its pods can still be ending, and last is its
+	// manifest.
 	last      *unstructured.Unstructured
 	deleted   bool
 	exclusive loss.Mounts
@@ -47,6 +51,7 @@ type removedWorkload struct {
 	unwanted bool
 }
 
+// removedWorkloadOf finds out what a workload that leaves the component has mounted last.
 func (f *findings) removedWorkloadOf(removal *record.Removal) removedWorkload {
 	w := removedWorkload{Removal: removal, last: f.live[removal.Item.ID]}
 	for _, unwanted := range f.unwanted.deleted {
@@ -55,38 +60,51 @@ func (f *findings) removedWorkloadOf(removal *record.Removal) removedWorkload {
 			w.unwanted = true
 		}
 	}
+
 	w.deleted = w.last == nil || w.last.GetDeletionTimestamp() != nil
 	if w.last == nil {
 		content, _ := object.DecodeCanonical(removal.Item.Planned) // An object that was never applied has no text.
 		w.last = &unstructured.Unstructured{Object: content}
 	}
+
 	w.exclusive = loss.ExclusiveMounts(removal.Item.ID, w.last.Object)
 	return w
 }
 
 // runsOn reports whether the workload has a pod on a PVC, or can get one at any time.
 func (w removedWorkload) runsOn(pvc object.ID) bool {
-	return !w.deleted && slices.ContainsFunc(w.exclusive, func(mount loss.Mount) bool { return !mount.HasNoPods && mount.Uses(pvc) })
+	return !w.deleted && slices.ContainsFunc(w.exclusive, func(mount loss.Mount) bool {
+		return !mount.HasNoPods && mount.Uses(pvc)
+	})
 }
 
+// refuseSecondWriter returns an error if a change would start a workload on a PVC that the former one still uses.
 func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change, former removedWorkload) error {
+	// A Job, such as a backup, is no second server. The apply starts neither a skipped hook nor a workload of
+	// others.
 	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsSkippedHook() || change.IsOwnedByOthers() {
 		return nil
 	}
+
 	for _, mount := range mountsAfter(f.checker.Access, change) {
 		// The prune ends the former pods before a later start. But nothing stops an orphan, and no later plan knows it.
 		if mount.ReadOnly || mount.HasNoPods && !former.Orphan {
 			continue
 		}
+
 		for _, pvc := range mount.Assumed() {
 			if !former.exclusive.Cover(pvc) || writesAlready(change, pvc) {
 				continue
 			}
 			if advice := f.howToVacate(ctx, former, pvc); advice != "" {
 				printed := mount.Printed(pvc, change.ID, f.request.Preview.Planned.Objects[change.Key])
-				return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two workloads would run on one volume",
+				return &fault.ObjectError{
+					ID:     change.ID,
+					Origin: change.Origin,
+					Title:  "Two workloads would run on one volume",
 					Err:    fmt.Errorf("it mounts %s, which %s still uses. Two servers on one volume can corrupt its data", printed, former.Item.ID),
-					Advice: advice}
+					Advice: advice,
+				}
 			}
 		}
 	}
@@ -95,9 +113,10 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 
 // writesAlready reports whether a workload has a PVC before its change, so that the apply makes nothing worse.
 func writesAlready(change *decide.Change, pvc object.ID) bool {
-	return change.Live != nil && slices.ContainsFunc(loss.MountsOf(change.ID, change.Live.Object), func(mount loss.Mount) bool {
-		return !mount.HasNoPods && !mount.ReadOnly && mount.Uses(pvc)
-	})
+	return change.Live != nil && slices.ContainsFunc(loss.MountsOf(change.ID, change.Live.Object),
+		func(mount loss.Mount) bool {
+			return !mount.HasNoPods && !mount.ReadOnly && mount.Uses(pvc)
+		})
 }
 
 // howToVacate returns the advice that gets a workload off a PVC; empty if it has left the PVC.
@@ -131,32 +150,42 @@ func (f *findings) hasEndingPod(ctx context.Context, former removedWorkload, pvc
 	})
 }
 
-// refuseLossOfMountedPVCs keeps a removed StatefulSet with whenDeleted: Delete from taking along a PVC that the manifests
-// still mount. It drops the losses of that StatefulSet, because their warning would only repeat the error.
+// refuseLossOfMountedPVCs keeps a removed StatefulSet with whenDeleted: Delete from taking along a PVC that the
+// manifests still mount. It drops the losses of that StatefulSet, because their warning would only repeat the
+// error.
 func (f *findings) refuseLossOfMountedPVCs() (problems []error) {
 	refused := map[object.ID]bool{}
 	for _, lost := range f.losses {
-		if lost.Cause != preview.Deletion || lost.DataOwner.GroupKind() != object.StatefulSetKind || refused[lost.DataOwner] {
+		if lost.Cause != preview.Deletion || lost.DataOwner.GroupKind() != object.StatefulSetKind ||
+			refused[lost.DataOwner] {
 			continue
 		}
+
 		if problem := f.refuseLossOfMountedPVC(lost); problem != nil {
 			problems = append(problems, problem)
 			refused[lost.DataOwner] = true
 		}
 	}
+
 	f.losses = slices.DeleteFunc(f.losses, func(lost preview.Loss) bool { return refused[lost.DataOwner] })
 	return problems
 }
 
+// refuseLossOfMountedPVC returns an error for the first workload that mounts a lost PVC after the apply.
 func (f *findings) refuseLossOfMountedPVC(lost preview.Loss) error {
 	for _, change := range f.changeSet.Changes {
 		for _, mount := range mountsAfter(f.checker.Access, change) {
 			if mount.Covers(lost.ID) {
-				return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "A PVC that is still mounted would be deleted",
+				return &fault.ObjectError{
+					ID:     change.ID,
+					Origin: change.Origin,
+					Title:  "A PVC that is still mounted would be deleted",
 					Err: fmt.Errorf("it mounts %s, which Kubernetes deletes together with %s",
-						mount.Printed(lost.ID, change.ID, f.request.Preview.Planned.Objects[change.Key]), lost.DataOwner),
+						mount.Printed(lost.ID, change.ID, f.request.Preview.Planned.Objects[change.Key]),
+						lost.DataOwner),
 					Advice: "To keep the data, first apply whenDeleted: Retain in the persistentVolumeClaimRetentionPolicy of that StatefulSet, " +
-						"with the former names and version. To delete the data, remove the mount."}
+						"with the former names and version. To delete the data, remove the mount.",
+				}
 			}
 		}
 	}

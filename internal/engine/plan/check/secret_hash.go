@@ -18,19 +18,25 @@ func keySecretHashes(p preview.Preview, changes []*decide.Change, pointer string
 	if p.Component.PostBuild == nil || !p.Component.PostBuild.ConfigHash {
 		return nil
 	}
+
 	for _, change := range changes {
 		hash, ok := jsonvalue.ValueAt(change.Object.Object, pointer)
 		if !ok {
 			continue
 		}
+
 		next := any(object.KeyedHash(p.Baseline.HashKey(), object.LeafText(hash)))
 		switch former := formerHash(change, pointer); {
 		case former == nil:
+			// The workload is new, or has no hash so far.
 		case sameSecrets(p, changes, change, pointer):
 			next = former
 		case p.Baseline.Record == nil && object.RollsOut(change.Object.Object):
+			// Without a record, the plan cannot show that a masked value changes, so it announces the restart.
 			restarting = append(restarting, notice.Restarts(change.ID)...)
 		}
+
+		// Change a copy, and leave the rendered object as it is.
 		keyed := *change.Want
 		keyed.Object = change.Object.DeepCopy()
 		jsonvalue.SetValueAt(keyed.Object.Object, pointer, next)
@@ -52,8 +58,11 @@ func formerHash(change *decide.Change, pointer string) any {
 // hash, too, because that may have the key of a lost record: another hash would restart the pods.
 func sameSecrets(p preview.Preview, changes []*decide.Change, change *decide.Change, pointer string) bool {
 	if p.Baseline.Record != nil {
-		return p.Baseline.Prior != nil && valueInStateJSON(p.Baseline.Prior.Objects[change.Key], pointer) == valueInStateJSON(p.Planned.Objects[change.Key], pointer)
+		return p.Baseline.Prior != nil &&
+			valueInStateJSON(p.Baseline.Prior.Objects[change.Key], pointer) ==
+				valueInStateJSON(p.Planned.Objects[change.Key], pointer)
 	}
+
 	// Without the key, the plan cannot tell whether a masked value has changed.
 	var wanted, live []*unstructured.Unstructured
 	for _, other := range changes {

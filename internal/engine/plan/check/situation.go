@@ -21,13 +21,24 @@ type ComponentFacts struct {
 }
 
 // Situation gathers everything that the decision about an object depends on.
-func (c ComponentFacts) Situation(access *session.Access, change *decide.Change, ownership component.Ownership) decide.Situation {
+func (c ComponentFacts) Situation(
+	access *session.Access, change *decide.Change, ownership component.Ownership,
+) decide.Situation {
 	s := decide.Situation{
-		Ownership: ownership, Policies: change.Policies, Digest: change.Digest, Rerun: change.Rerun, UnlessExists: change.UnlessExists,
-		Recorded: change.Recorded, Drifted: change.Drifted && change.Live != nil, Respelled: change.Respelled, Leftover: change.Leftover,
+		Ownership:    ownership,
+		Policies:     change.Policies,
+		Digest:       change.Digest,
+		Rerun:        change.Rerun,
+		UnlessExists: change.UnlessExists,
+		Recorded:     change.Recorded,
+		Drifted:      change.Drifted && change.Live != nil,
+		Respelled:    change.Respelled,
+		Leftover:     change.Leftover,
 		// A Job that has failed may need the pods of a stopped component.
-		Failed: !c.Stopped && diagnosis.HasFailed(change.Live), Now: access.Now(),
+		Failed: !c.Stopped && diagnosis.HasFailed(change.Live),
+		Now:    access.Now(),
 	}
+
 	// If nothing else changes, no plan has announced that the Job runs again.
 	s.FailedJob = s.Failed && change.ID.GroupKind() == object.JobKind && !c.NothingToDo
 	if change.Live != nil {
@@ -37,15 +48,20 @@ func (c ComponentFacts) Situation(access *session.Access, change *decide.Change,
 			// manifest when the new record was written.
 			s.LiveDigest = change.Recorded.Digest
 		}
+
+		// The annotation is not reliable, as when a controller has overwritten it.
 		if record.KeepsDigest(access, change.Recorded, change.Live) {
 			s.LiveDigest = record.AppliedDigest(access, change.Recorded, change.Live)
 		}
+
+		// An object of the release, such as a hook that Helm has run, has no digest. Only the record has one.
 		if ownership == component.Ours && observe.BelongsToRelease(access, change.Live, c.Record) {
 			s.LiveDigest = change.Recorded.Digest
 		}
 		if isStaleHook(change) {
 			s.LiveDigest = "" // Whatever its digest says, the object is not from this upgrade.
 		}
+
 		s.DisownedForSuccessor = access.OwnerLabels().IsDisowned(change.Live)
 		s.Terminating = change.Live.GetDeletionTimestamp() != nil
 	}

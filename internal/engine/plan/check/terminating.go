@@ -26,8 +26,10 @@ func spreadDeletions(live observe.LiveObjects) {
 			namespaces[id.Name] = obj.GetDeletionTimestamp()
 		}
 	}
+
 	for id, obj := range live {
-		if since := cmp.Or(types[id.GroupKind()], namespaces[id.Namespace]); since != nil && obj.GetDeletionTimestamp() == nil {
+		if since := cmp.Or(types[id.GroupKind()], namespaces[id.Namespace]); since != nil &&
+			obj.GetDeletionTimestamp() == nil {
 			live[id] = obj.DeepCopy()
 			live[id].SetDeletionTimestamp(since)
 		}
@@ -36,9 +38,12 @@ func spreadDeletions(live observe.LiveObjects) {
 
 // recheckVanished checks the unchanged objects again whose type or Namespace does not exist. A deletion has ended
 // between their lists, so an apply would end without them.
-func (x objectChecker) recheckVanished(ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error) error {
+func (x objectChecker) recheckVanished(
+	ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error,
+) error {
 	types, namespaces := map[schema.GroupKind]bool{}, map[string]bool{}
 	for _, change := range changes {
+		// If the create is unchecked, the object may exist after all.
 		absent := change.Action == decide.Create && change.Unchecked == ""
 		switch change.ID.GroupKind() {
 		case crd.Kind:
@@ -47,12 +52,14 @@ func (x objectChecker) recheckVanished(ctx context.Context, changes []*decide.Ch
 			namespaces[change.ID.Name] = absent
 		}
 	}
+
 	for i, change := range changes {
 		unwritten := change.Action == decide.Keep && change.Live != nil && !change.IsSkippedHook()
 		lostCRDOrNamespace := types[change.ID.GroupKind()] || namespaces[change.ID.Namespace]
 		if !unwritten || !lostCRDOrNamespace {
 			continue
 		}
+
 		change.Live = nil
 		found[i], problems[i] = x.check(ctx, change, nil, false)
 		if problems[i] != nil && !isObjectError(problems[i]) {

@@ -31,15 +31,17 @@ func MissingNamespaces(ctx context.Context, s *session.Access, changes []*decide
 			names.Insert(change.ID.Namespace)
 		}
 	}
-	absent, err := parallel.Map(ctx, s.Options.Workers, names.UnsortedList(), func(ctx context.Context, name string) ([]string, error) {
-		live, err := s.Get(ctx, cluster.NamespaceType, object.ID{Kind: "Namespace", Name: name})
-		// Without the right to read namespaces, assume that it exists: the dry-run of the first
-		// object in it will tell.
-		if cluster.ReasonOf(err) == cluster.Forbidden || live != nil {
-			return nil, nil
-		}
-		return []string{name}, err
-	})
+
+	absent, err := parallel.Map(ctx, s.Options.Workers, names.UnsortedList(),
+		func(ctx context.Context, name string) ([]string, error) {
+			live, err := s.Get(ctx, cluster.NamespaceType, object.ID{Kind: "Namespace", Name: name})
+			// Without the right to read namespaces, assume that it exists: the dry-run of the first
+			// object in it will tell.
+			if cluster.ReasonOf(err) == cluster.Forbidden || live != nil {
+				return nil, nil
+			}
+			return []string{name}, err
+		})
 	return sets.New(slices.Concat(absent...)...), err
 }
 
@@ -50,15 +52,18 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 	if !t.bringsNamespace(change.ID.Namespace) {
 		change.Unchecked = namespaceMissing(change.ID.Namespace)
 	}
+
 	key := t.cacheKey(change, trialNamespace)
 	if t.cache.Knows(key) || t.awaitsOwnType(ctx, change) {
 		return nil
 	}
+
 	obj := t.access.OwnerLabels().Put(change.Want, t.base.Owner)
 	obj.SetNamespace(trialNamespace)
 	_, err := send.Create(ctx, t.access, change, obj, cluster.DryRun)
 	switch reason := cluster.ReasonOf(err); {
 	case err == nil, reason == cluster.Conflict:
+		// A conflict only means that the name is taken in trialNamespace.
 		t.cache.Add(key)
 	case t.isRefusedByOldCRD(change, err):
 		t.deferToNewCRD(change, err)
@@ -83,6 +88,10 @@ func (t dryRunner) awaitsOwnType(ctx context.Context, change *decide.Change) boo
 // rejectionElsewhere returns the error of an object that the API server rejects in
 // [trialNamespace], in the words that it would use in the object's own namespace.
 func rejectionElsewhere(s *session.Access, change *decide.Change, err error) error {
-	text := strings.ReplaceAll(s.ServerText(change.ID, err), "("+trialNamespace+"/"+change.ID.Name, "("+change.ID.Namespace+"/"+change.ID.Name)
+	text := strings.ReplaceAll(
+		s.ServerText(change.ID, err),
+		"("+trialNamespace+"/"+change.ID.Name,
+		"("+change.ID.Namespace+"/"+change.ID.Name,
+	)
 	return send.RejectionWith(s, change, &fault.ServerError{Text: text, Cause: err})
 }

@@ -23,8 +23,10 @@ import (
 // checkVerbs refuses an object of a kind that the API server cannot create, update or delete.
 func checkVerbs(ctx context.Context, s *session.Access, change *decide.Change) error {
 	if change.Managed {
+		// The component itself provides the kind, which the cluster may not serve yet.
 		return nil
 	}
+
 	missing, err := s.Cluster.Catalog.MissingVerbs(ctx, change.Type)
 	if err != nil {
 		return s.ConnectionError(err)
@@ -32,33 +34,51 @@ func checkVerbs(ctx context.Context, s *session.Access, change *decide.Change) e
 	if len(missing) == 0 {
 		return nil
 	}
-	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Kind cannot be managed",
+
+	return &fault.ObjectError{
+		ID:     change.ID,
+		Origin: change.Origin,
+		Title:  "Kind cannot be managed",
 		Err:    fmt.Errorf("the API server does not support the verbs %s for this kind", strings.Join(missing, ", ")),
-		Advice: "Remove the object from the manifests. A post-build patch with $patch: delete removes it from a chart."}
+		Advice: "Remove the object from the manifests. A post-build patch with $patch: delete removes it from a chart.",
+	}
 }
 
 // checkUnserved decides about an object of a kind that the cluster does not serve. Another component of the run
 // may provide the kind, unless it belongs to a built-in group. An object of component-operator would wait for a
 // controller that nobody has planned. So it is an error, unless a component of the run or api_versions has its
 // kind.
-func checkUnserved(peers *session.Peers, c component.Component, change *decide.Change, notServed *cluster.NotServedError) error {
+func checkUnserved(
+	peers *session.Peers, c component.Component, change *decide.Change, notServed *cluster.NotServedError,
+) error {
 	if change.Managed {
+		// The component itself provides the kind, as with a CRD beside its custom resources.
 		change.Action = decide.Create
 		return nil
 	}
+
 	if object.IsBuiltin(change.ID.Group) {
-		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Unknown kind", Err: notServed,
-			Advice: "Use an apiVersion that kubectl api-resources lists, or a version of the chart that does. " + fault.TargetFirst}
+		return &fault.ObjectError{
+			ID:     change.ID,
+			Origin: change.Origin,
+			Title:  "Unknown kind",
+			Err:    notServed,
+			Advice: "Use an apiVersion that kubectl api-resources lists, or a version of the chart that does. " +
+				fault.TargetFirst,
+		}
 	}
+
 	// Whoever provides the kind may also create the object.
-	change.Action, change.Unchecked, change.Unserved, change.CreateOrAdopt = decide.Create, notServed.Error(), true, true
-	return withoutOperator(peers, c, change, notServed)
+	change.Action, change.Unchecked, change.Unserved, change.CreateOrAdopt =
+		decide.Create, notServed.Error(), true, true
+	return requireOperator(peers, c, change, notServed)
 }
 
 // noteCRDChanges remembers the types that the run changes. Their instances, in this component and in
 // those planned later, cannot be tried yet.
 func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 	for _, change := range changes {
+		// Only the owner's whole manifest says what a CRD becomes.
 		if change.ID.GroupKind() != crd.Kind || change.SharedWith != "" || change.IsPatch() {
 			continue
 		}
@@ -71,19 +91,29 @@ func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 	}
 }
 
-// withoutOperator returns the error of an object of component-operator in a cluster without it. It
+// requireOperator returns the error of an object of component-operator in a cluster without it. It
 // returns nil if something else in the run is known to provide the types.
-func withoutOperator(peers *session.Peers, c component.Component, change *decide.Change, notServed *cluster.NotServedError) error {
+func requireOperator(
+	peers *session.Peers, c component.Component, change *decide.Change, notServed *cluster.NotServedError,
+) error {
 	_, comes := peers.ChangingTypes.Load(change.ID.GroupKind())
-	promised := slices.ContainsFunc(c.APIVersions, func(version string) bool { return strings.HasPrefix(version, blueprint.OperatorGroup+"/") })
+	promised := slices.ContainsFunc(c.APIVersions, func(version string) bool {
+		return strings.HasPrefix(version, blueprint.OperatorGroup+"/")
+	})
 	if change.ID.Group != blueprint.OperatorGroup || comes || promised {
 		return nil
 	}
-	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: blueprint.OperatorMissing, Err: notServed,
+
+	return &fault.ObjectError{
+		ID:     change.ID,
+		Origin: change.Origin,
+		Title:  blueprint.OperatorMissing,
+		Err:    notServed,
 		Advice: "This object has no effect without component-operator (https://github.com/SAP/component-operator). " +
 			"Install component-operator first. If another resource in this run installs it, " +
 			"add that resource to depends_on, and set api_versions = [\"" + blueprint.OperatorVersion.String() +
-			"\"]. To do without component-operator, replace the object with a component resource."}
+			"\"]. To do without component-operator, replace the object with a component resource.",
+	}
 }
 
 // MergeNotServed merges the errors about objects of the same kind if the cluster does not serve
@@ -93,6 +123,7 @@ func MergeNotServed(problems []error) []error {
 		title string
 		gvk   schema.GroupVersionKind
 	}
+
 	first := map[problemOfKind]*fault.ObjectError{}
 	return slices.DeleteFunc(problems, func(problem error) bool {
 		var notServed *cluster.NotServedError
@@ -100,11 +131,13 @@ func MergeNotServed(problems []error) []error {
 		if !errors.As(problem, &notServed) || !errors.As(problem, &of) {
 			return false
 		}
+
 		kind := problemOfKind{of.Title, notServed.GVK}
 		if first[kind] == nil {
 			first[kind] = of
 			return false
 		}
+
 		first[kind].Others = append(first[kind].Others, of.ID.String())
 		return true
 	})

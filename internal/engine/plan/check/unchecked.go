@@ -16,7 +16,10 @@ func uncheckedObjects(ctx context.Context, f *findings) []notice.Notice {
 		switch {
 		case change.Unchecked == "":
 		case change.NeedsFirst != nil, f.getsFittingCRD(ctx, change):
+			// The run itself brings what the object needs.
 		case change.Forbidden != nil && !change.CreateOrAdopt && f.readOnly != nil:
+			// The one warning about read-only permissions covers it, unless the plan cannot even tell whether it
+			// exists.
 		default:
 			unchecked = append(unchecked, change)
 		}

@@ -31,9 +31,11 @@ type formerWorkload struct {
 func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 	var all, lasting loss.Mounts
 	for _, change := range f.changeSet.Changes {
+		// A name that is known only at apply could be that of any PVC.
 		if preview.HasUnknownMounts(f.request.Preview.Component, change.Want) {
 			return nil
 		}
+
 		mounts := mountsAfter(f.checker.Access, change)
 		all = append(all, mounts...)
 		// It does not help a database that its nightly backup keeps the PVC.
@@ -41,6 +43,7 @@ func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 			lasting = append(lasting, mounts...)
 		}
 	}
+
 	deleted := f.losses.NamedLosses()
 	var lists cluster.PVCLists
 	found := map[object.ID]notice.Unmounted{}
@@ -49,19 +52,28 @@ func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 		if workload.id.Kind == "CronJob" {
 			after = all
 		}
+
 		for _, mount := range workload.mounts {
-			if mount.Masked || !slices.ContainsFunc(mount.Assumed(), func(pvc object.ID) bool { return !after.Cover(pvc) }) {
+			// List the PVCs only if the manifests suggest that one of them loses its mount.
+			if mount.Masked || !slices.ContainsFunc(mount.Assumed(), func(pvc object.ID) bool {
+				return !after.Cover(pvc)
+			}) {
 				continue
 			}
 			pvcs, total := pvcsWithData(ctx, f.checker.Access, &lists, mount)
 			lost := slices.DeleteFunc(pvcs, func(pvc object.ID) bool {
-				// The start of a stopped StatefulSet is too late for a warning, because its former name is forgotten by then.
+				// The start of a stopped StatefulSet is too late for a warning, because its former name is
+				// forgotten by then.
 				isUsed := mount.Uses(pvc) || mount.HasNoPods
 				return !isUsed || after.Cover(pvc) || deleted.Covers(loss.Data{ID: pvc})
 			})
 			for _, pvc := range lost {
-				found[pvc] = notice.Unmounted{PVC: mount.Printed(pvc, workload.id, workload.stateJSON), Workload: workload.id}
+				found[pvc] = notice.Unmounted{
+					PVC:      mount.Printed(pvc, workload.id, workload.stateJSON),
+					Workload: workload.id,
+				}
 			}
+			// This warning names all PVCs of the mount, so stayingObjects need not name them again.
 			if len(lost) > 0 && len(lost) == total {
 				f.unmountedKeys = append(f.unmountedKeys, mount.PVC.String())
 			}
@@ -76,24 +88,31 @@ func mountsAfter(s *session.Access, change *decide.Change) loss.Mounts {
 	if change.Hook != nil && change.IsTask() {
 		return nil
 	}
+
 	mounts := loss.MountsOf(change.ID, change.Object.Object)
 	if change.Live == nil {
 		return mounts
 	}
+
 	live := loss.MountsOf(change.ID, change.Live.Object)
 	if change.Action == decide.Keep || change.KeepsContent() || change.IsOwnedByOthers() {
 		return live
 	}
-	return append(mounts, slices.DeleteFunc(live, func(mount loss.Mount) bool { return !send.KeepsMount(s, change, mount) })...)
+
+	return append(mounts, slices.DeleteFunc(live, func(mount loss.Mount) bool {
+		return !send.KeepsMount(s, change, mount)
+	})...)
 }
 
-// formerWorkloads leaves out those that move to another component.
+// formerWorkloads returns the objects as they are before the apply, with their mounts. It leaves out those that
+// move to another component, and the Jobs of hooks.
 func (f *findings) formerWorkloads() (all []formerWorkload) {
 	add := func(id object.ID, live *unstructured.Unstructured, stateJSON string) {
 		mounts := loss.MountsIn(id, stateJSON)
 		if live != nil {
 			mounts = loss.MountsOf(id, live.Object)
 		}
+
 		all = append(all, formerWorkload{id, stateJSON, mounts})
 	}
 	for _, change := range f.changeSet.Changes {
@@ -105,14 +124,18 @@ func (f *findings) formerWorkloads() (all []formerWorkload) {
 			add(change.ID, change.Live, f.request.Preview.Planned.Objects[change.Key])
 		}
 	}
+
 	prior := f.request.Preview.Baseline.Prior
 	addsObjects := slices.ContainsFunc(f.changeSet.Changes, func(change *decide.Change) bool {
 		return change.Recorded == nil && change.Hook == nil
 	})
+
 	for _, removal := range f.changeSet.Removals {
 		item := removal.Item
 		moves := prior != nil && prior.Private.MovesTo[item.Key] != ""
-		// A move in two runs begins with an orphan that keeps running. A rename also adds objects, or its failed apply has.
+
+		// A move in two runs begins with an orphan that keeps running. A rename also adds objects, or its failed
+		// apply has.
 		onlyOrphaned := removal.Orphan && !addsObjects && item.Phase != record.DeletionScheduled
 		if !moves && !onlyOrphaned && !item.OwnedByOthers && !item.Hook && !item.MayBeAbsent() {
 			add(item.ID, f.live[item.ID], item.Planned)
@@ -126,16 +149,20 @@ const boundAnnotation = "pv.kubernetes.io/bind-completed"
 
 // pvcsWithData returns the PVCs of a mount that have a volume, and the number of all its PVCs.
 // If they cannot be listed, it trusts the workload.
-func pvcsWithData(ctx context.Context, s *session.Access, lists *cluster.PVCLists, mount loss.Mount) (ids []object.ID, total int) {
+func pvcsWithData(
+	ctx context.Context, s *session.Access, lists *cluster.PVCLists, mount loss.Mount,
+) (ids []object.ID, total int) {
 	pvcs, allowed, err := lists.In(ctx, s.Cluster, mount.PVC.Namespace)
 	if err != nil || !allowed {
 		return mount.Assumed(), len(mount.Assumed())
 	}
+
 	for _, pvc := range pvcs {
 		id := object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name}
 		if !mount.Covers(id) {
 			continue
 		}
+
 		total++
 		if pvc.DeletionTimestamp == nil && pvc.Annotations[boundAnnotation] != "" {
 			ids = append(ids, id)

@@ -28,32 +28,41 @@ func (x objectChecker) ifReadable(
 ) (notices []notice.Notice, _ error) {
 	err := x.unreadable[change.ID.GroupKind()]
 	if err == nil {
-		err = observe.Within(ctx, x.access, change.Object.GroupVersionKind(), checkLimit, func(ctx context.Context) (err error) {
-			notices, err = check(ctx, change)
-			return err
-		})
+		err = observe.Within(ctx, x.access, change.Object.GroupVersionKind(), checkLimit,
+			func(ctx context.Context) (err error) {
+				notices, err = check(ctx, change)
+				return err
+			})
 	}
+
 	if !observe.IsUnreadable(change.ID.GroupKind(), err) {
 		return notices, err
 	}
-	change.Unreadable, change.Live, change.Action = true, nil, presumed(change)
+
+	change.Unreadable, change.Live, change.Action = true, nil, presumedAction(change)
 	change.Unchecked = "its kind cannot be read now: " + x.access.ServerText(change.ID, err)
 	return nil, nil
 }
 
-// presumed returns what happens to an object if it is as the record says.
-func presumed(change *decide.Change) decide.Action {
+// presumedAction returns what happens to an object if it is as the record says.
+func presumedAction(change *decide.Change) decide.Action {
 	item := change.Recorded
 	switch {
 	case change.IsPatch():
 		return decide.On(decide.Situation{
-			Ownership: component.Unowned, Policies: change.Policies, Digest: change.Digest, Recorded: item, Drifted: change.Drifted,
+			Ownership: component.Unowned,
+			Policies:  change.Policies,
+			Digest:    change.Digest,
+			Recorded:  item,
+			Drifted:   change.Drifted,
 		})
 	case item == nil || item.Planned == "":
+		// The object has never been applied.
 		return decide.Create
 	case item.OwnedByOthers:
 		return decide.Await
 	}
+
 	applied := item.Digest == change.Digest || item.Digest == record.CreateOnceDigest
 	if applied && !change.Drifted && !change.Rerun {
 		return decide.Keep
@@ -68,10 +77,13 @@ func resolve(
 ) ([]*component.Want, map[object.ID]*cluster.NotServedError, observe.Unreadable, error) {
 	undiscovered := undiscoveredKinds(ctx, s, p.Desired.Rendered.Wants)
 	isUndiscovered := func(want *component.Want) bool { return undiscovered[want.ID.GroupKind()] != nil }
-	wants, unserved, err := observe.Resolve(ctx, s, p.Component, slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Wants), isUndiscovered))
+	wants, unserved, err := observe.Resolve(
+		ctx, s, p.Component, slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Wants), isUndiscovered),
+	)
 	if err != nil {
 		return nil, nil, nil, err
 	}
+
 	for i, want := range p.Desired.Rendered.Wants {
 		if !isUndiscovered(want) {
 			continue
@@ -80,6 +92,8 @@ func resolve(
 		if at := slices.IndexFunc(items, func(item record.Item) bool { return item.Key == want.Key }); at >= 0 {
 			want = observe.WithType(want, object.Type{Namespaced: items[at].ID.Namespace != ""}, items[at].ID.Namespace)
 		}
+
+		// Put it back at its place in the manifests.
 		wants = slices.Insert(wants, i, want)
 	}
 	return wants, unserved, undiscovered, nil
@@ -110,6 +124,7 @@ func readOther(
 		live, err = s.Get(ctx, served, id)
 		return err
 	})
+
 	switch {
 	case cluster.ReasonOf(err) == cluster.Forbidden:
 		return nil, "no permission to read it", nil

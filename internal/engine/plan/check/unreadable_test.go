@@ -21,7 +21,7 @@ func TestPresumedAction(t *testing.T) {
 		"a changed one":            {item: &record.Item{Planned: "{}", Digest: "old"}, want: decide.Update},
 		"a drifted one":            {item: &record.Item{Planned: "{}", Digest: "new"}, drifted: true, want: decide.Update},
 	} {
-		if got := presumed(&decide.Change{Want: &component.Want{Digest: "new"}, Recorded: c.item, Drifted: c.drifted}); got != c.want {
+		if got := presumedAction(&decide.Change{Want: &component.Want{Digest: "new"}, Recorded: c.item, Drifted: c.drifted}); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}

@@ -15,7 +15,10 @@ func (x objectChecker) convertVariables(ctx context.Context) {
 		kind := change.ID.GroupKind()
 		switch newCRD, comes := x.owners.Peers.ChangingTypes.Load(kind); {
 		case comes && !send.HasUnknownTypes(change):
+			// There is nothing to convert, and the published schema is about to be outdated.
 		case comes:
+			// The cluster does not have the new schema yet, so validate here, and correct the types that it
+			// refuses.
 			if refusal := stored.Refusal(newCRD, change.Object); refusal != nil {
 				send.Convert(x.access, change, refusal.Error())
 			}

@@ -19,6 +19,7 @@ func (x objectChecker) checkDenied(ctx context.Context, change *decide.Change, p
 	first := orderedBefore(change, x.changes)
 	switch {
 	case change.Origin.Folder == object.ChartCRDs && first == nil:
+		// The provider chooses the wave of crds/, so advice about apply-order would not help.
 		advise(problem, fault.SkipCRDsAdvice)
 		return nil, problem
 	case x.owners.replaced || x.owners.options.Replaces != nil:
@@ -27,6 +28,7 @@ func (x objectChecker) checkDenied(ctx context.Context, change *decide.Change, p
 		advise(problem, orderAdvice(change, x.changes, x.access.Options.AnnotationPrefix))
 		return nil, problem
 	}
+
 	change.NeedsFirst = &first.ID
 	denial := x.access.ServerText(change.ID, problem)
 	notices, err := x.checkDeferred(ctx, change, denial)

@@ -18,24 +18,29 @@ func IsCreation(entry string) bool { return overview.ParseEntry(entry).Verb == o
 // the repeated plan has other values. So an object that appears in between is never overwritten.
 func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]string) Planned {
 	p.Changes, p.CreateOrAdopt = maps.Clone(p.Changes), map[string]bool{}
+
 	for _, change := range changes {
 		if !p.isNew(change.Key) {
 			continue
 		}
+		// Terraform requires the approved entry in the state, whatever the apply finds now.
 		if entry := approved[change.Key]; entry != "" {
 			p.Changes[change.Key] = entry
 			continue
 		}
-		// The apply waits for the end of a deletion, and creates the object.
+
+		// An object that is being deleted is not adopted. The apply waits until it is gone, and creates it.
 		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 		if change.Action == decide.Adopt && !terminating {
 			p.Changes[change.Key] = overview.Entry{Verb: overview.Adopted, Apply: p.Apply}.String()
 		}
+		// Helm has left a finished hook of the same name behind, which this one replaces.
 		if change.Leftover && !terminating {
 			p.Changes[change.Key] = overview.Entry{Verb: overview.RanAgain, Apply: p.Apply}.String()
 		}
 		p.CreateOrAdopt[change.Key] = change.CreateOrAdopt
 	}
+
 	p.Summary = p.countsWith(nil).String()
 	return p
 }
@@ -43,7 +48,8 @@ func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]str
 // KnowsAdoptions reports whether the plan can tell for each new object if it is created or adopted.
 func (p Planned) KnowsAdoptions() bool { return !anyOf(p.CreateOrAdopt) }
 
-// countsWith divides the new objects into created, adopted and undecided ones.
+// countsWith returns the counts with the new objects divided into created, adopted and undecided ones. [Describe] has
+// counted all of them as created. undecided has the keys of those that may be either.
 func (p Planned) countsWith(undecided map[string]bool) counts {
 	all, adopted := p.counts, overview.Entry{Verb: overview.Adopted, Apply: p.Apply}.String()
 	for key, entry := range p.Changes {
@@ -57,7 +63,8 @@ func (p Planned) countsWith(undecided map[string]bool) counts {
 	return all
 }
 
-// WithoutCluster returns the planned values of a plan that cannot look for existing objects.
+// WithoutCluster returns the planned values of a plan that cannot look for existing objects. Each new object may then
+// be created or adopted.
 func (p Planned) WithoutCluster() Planned {
 	p.CreateOrAdopt = map[string]bool{}
 	for key := range p.Changes {

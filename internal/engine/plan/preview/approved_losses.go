@@ -13,5 +13,7 @@ func (l Losses) Keys() []string {
 
 // Among returns the losses with one of the keys.
 func (l Losses) Among(keys []string) Losses {
-	return slices.DeleteFunc(slices.Clone(l), func(lost Loss) bool { return !slices.Contains(keys, lost.ID.String()) })
+	return slices.DeleteFunc(slices.Clone(l), func(lost Loss) bool {
+		return !slices.Contains(keys, lost.ID.String())
+	})
 }

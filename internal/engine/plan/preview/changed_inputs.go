@@ -10,10 +10,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 )
 
-// ChangedInputs returns the names of the inputs that differ from those in a record, and that only take
-// effect with an apply. It leaves out the source.
+// ChangedInputs returns the sorted names of the inputs that differ from those in a record, and that only take effect
+// with an apply. It leaves out the source.
 func ChangedInputs(c component.Component, in *inputs.Set, rec *record.Record) []string {
 	before, after := inputTexts(rec.Inputs), inputTexts(c.Inputs)
+	// The record has only keyed hashes of these inputs.
 	changed := map[string]bool{
 		"sensitive_values or set_sensitive": rec.Sensitive != c.SensitiveHash(rec.Key),
 		"referenced Secrets or ConfigMaps":  !maps.Equal(rec.Reads, in.Hashes(rec.Key)),
@@ -23,7 +24,10 @@ func ChangedInputs(c component.Component, in *inputs.Set, rec *record.Record) []
 			changed[name] = before[name] != after[name]
 		}
 	}
-	maps.DeleteFunc(changed, func(name string, differs bool) bool { return !differs || slices.Contains(readFromState, name) })
+
+	maps.DeleteFunc(changed, func(name string, differs bool) bool {
+		return !differs || slices.Contains(readFromState, name)
+	})
 	return slices.Sorted(maps.Keys(changed))
 }
 
@@ -36,6 +40,8 @@ func inputTexts(all map[string]any) map[string]string {
 	for name, value := range inputsThatCount(all) {
 		texts[name], _ = object.EncodeCanonical([]any{value}) // Inputs are plain values.
 	}
+
+	// A stop runs no hooks, so inputsThatCount omits it. But it does change the workloads.
 	if stopped, _ := all["stopped"].(bool); stopped {
 		texts["stopped"] = "true"
 	}

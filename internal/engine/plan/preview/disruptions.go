@@ -13,9 +13,11 @@ func Disruptions(c overview.Change) (lines []string) {
 	for _, key := range c.Deleted {
 		lines = append(lines, key+": deleted")
 	}
+
 	replacing := []overview.Verb{overview.Recreated, overview.UpdatedOrRecreated, overview.RanAgain}
 	for _, key := range slices.Sorted(maps.Keys(c.Entries)) {
-		if entry := overview.ParseEntry(c.Entries[key]); entry.Restart != overview.RestartNone || slices.Contains(replacing, entry.Verb) {
+		if entry := overview.ParseEntry(c.Entries[key]); entry.Restart != overview.RestartNone ||
+			slices.Contains(replacing, entry.Verb) {
 			lines = append(lines, key+": "+c.Entries[key])
 		}
 	}

@@ -35,16 +35,18 @@ const (
 	unknownMask = "(sensitive, known after apply)"
 )
 
-// Lines returns the overview. complete is false if objects are left out, because
-// their names or their existence depend on unknown values.
+// Lines returns the overview. complete is false if objects are left out, because their names or their existence
+// depend on unknown values.
 func (e Estimate) Lines() (lines []string, complete bool) {
 	c, complete := e.change()
 	if e.OnlyNames {
-		return names(c), complete
+		return namesOnly(c), complete
 	}
 	if len(c.Keys()) == 0 {
 		return nil, complete
 	}
+
+	// The waves are only printed if no unknown value has a say in them.
 	order := e.Placeholders[0].orderOf(c)
 	if !complete || !slices.Equal(order, e.Placeholders[1].orderOf(c)) {
 		order = nil
@@ -52,8 +54,8 @@ func (e Estimate) Lines() (lines []string, complete bool) {
 	return strings.Split(strings.TrimSuffix(display.Text(overview.Of(c, order)), "\n"), "\n"), complete
 }
 
-// names returns a line for each object that changes.
-func names(c overview.Change) []string {
+// namesOnly returns a line for each object that changes, without its fields.
+func namesOnly(c overview.Change) []string {
 	var lines []string
 	for _, key := range c.Keys() {
 		happens := string(overview.Updated)
@@ -70,25 +72,34 @@ func names(c overview.Change) []string {
 	return lines
 }
 
-// change returns the change of the first preview, without what differs in the others.
+// change returns the change of the first preview, without what differs in the others. complete is as for
+// [Estimate.Lines].
 func (e Estimate) change() (c overview.Change, complete bool) {
-	p, m := e.Placeholders[0], e.masked()
+	// The entries are described again from the masked objects, so that they do not depend on a placeholder.
+	p, m := e.Placeholders[0], e.maskDerivedFields()
 	p.Planned.Objects = m.after
 	if p.Baseline.Prior != nil {
 		prior := *p.Baseline.Prior
 		prior.Objects, p.Baseline.Prior = m.before, &prior
 	}
 	p.Planned = Describe(p)
-	c = p.withoutGenerated(p.Change())
+	c = p.withNewObjectsKnown(p.Change())
+
+	// An object that may or may not exist is left out, and the counts would be wrong without it.
 	if len(m.uncertain) == 0 {
 		c.Counts = p.Planned.Summary
 	}
 	maps.DeleteFunc(c.Unknown, func(key string, _ bool) bool { return m.uncertain[key] })
 	isUncertain := func(key string) bool { return m.uncertain[key] }
 	c.Deleted, c.Staying = slices.DeleteFunc(c.Deleted, isUncertain), slices.DeleteFunc(c.Staying, isUncertain)
-	steps := e.Placeholders[1].Change().Hooks
-	c.Hooks = slices.DeleteFunc(c.Hooks, func(hook overview.Hook) bool { return !slices.Contains(steps, hook) })
+
+	otherHooks := e.Placeholders[1].Change().Hooks
+	c.Hooks = slices.DeleteFunc(c.Hooks, func(hook overview.Hook) bool {
+		return !slices.Contains(otherHooks, hook)
+	})
+
 	for key := range m.pointers {
+		// Schemas are compared from the manifest itself, which still has the placeholder.
 		delete(c.Schemas, key)
 		entry := overview.ParseEntry(c.Entries[key])
 		restartsAnyway := e.Former != nil && e.Former.Planned.Restarts[key] == overview.RestartSure
@@ -98,9 +109,11 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 			c.Entries[key] = entry.String()
 		}
 	}
-	others := c.Privacy
+
+	// The old side of a derived field is hidden, and so is its text wherever else the state has it.
+	basePrivacy := c.Privacy
 	c.Privacy = func(key string) diff.Privacy {
-		privacy := others(key)
+		privacy := basePrivacy(key)
 		isSecret := privacy.IsSecret
 		privacy.Pointers = slices.Concat(privacy.Pointers, m.pointers[key])
 		privacy.IsSecret = func(text string) bool {
@@ -111,6 +124,7 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 		}
 		return privacy
 	}
+
 	return c, len(m.uncertain) == 0
 }
 
@@ -125,18 +139,24 @@ type masking struct {
 	formerTexts map[string]bool
 }
 
-func (e Estimate) masked() *masking {
+// maskDerivedFields compares the first preview with the others. What differs between them derives from an unknown
+// value.
+func (e Estimate) maskDerivedFields() *masking {
 	first, others := e.Placeholders[0], []map[string]string{e.Placeholders[1].Planned.Objects}
 	if e.Former != nil {
 		others = append(others, e.Former.Planned.Objects)
 	}
 	m := &masking{
-		before: map[string]string{}, after: maps.Clone(first.Planned.Objects),
-		uncertain: map[string]bool{}, pointers: map[string][]string{}, formerTexts: map[string]bool{},
+		before:      map[string]string{},
+		after:       maps.Clone(first.Planned.Objects),
+		uncertain:   map[string]bool{},
+		pointers:    map[string][]string{},
+		formerTexts: map[string]bool{},
 	}
 	if first.Baseline.Prior != nil {
 		maps.Copy(m.before, first.Baseline.Prior.Objects)
 	}
+
 	for _, other := range others {
 		for _, key := range slices.Concat(first.Planned.Keys(), slices.Collect(maps.Keys(other))) {
 			if (m.after[key] == "") != (other[key] == "") {
@@ -144,11 +164,14 @@ func (e Estimate) masked() *masking {
 			}
 		}
 	}
+
 	for key, text := range first.Planned.Objects {
-		if !m.uncertain[key] && slices.ContainsFunc(others, func(other map[string]string) bool { return other[key] != text }) {
+		if !m.uncertain[key] &&
+			slices.ContainsFunc(others, func(other map[string]string) bool { return other[key] != text }) {
 			m.mask(key, others)
 		}
 	}
+
 	for key := range m.uncertain {
 		delete(m.before, key)
 		delete(m.after, key)
@@ -156,11 +179,13 @@ func (e Estimate) masked() *masking {
 	return m
 }
 
-// mask replaces the fields of an object that differ in other previews. The second of them has the former values.
+// mask replaces the fields of an object that differ in other previews. others are the objects for the second
+// placeholder and then, if the state has them, those for the former values.
 func (m *masking) mask(key string, others []map[string]string) {
 	// The provider has encoded these texts itself. Without a former object, before is nil.
 	before, _ := object.DecodeCanonical(m.before[key])
 	after, _ := object.DecodeCanonical(m.after[key])
+
 	var pointers []string
 	var other map[string]any
 	for _, objects := range others {
@@ -168,22 +193,27 @@ func (m *masking) mask(key string, others []map[string]string) {
 		pointers = jsonvalue.Union(pointers, jsonvalue.Differences(after, other))
 	}
 	if slices.Contains(pointers, "") {
+		// Even the top-level keys differ, so there is no single field to mask.
 		m.uncertain[key] = true
 		return
 	}
+
 	for _, pointer := range pointers {
+		// other is the last of others. If there are two, it has the former values.
 		if value, _ := jsonvalue.ValueAt(other, pointer); len(others) > 1 {
 			if text, isText := value.(string); isText {
 				m.formerTexts[text] = true
 			}
 		}
 		jsonvalue.SetValueAt(after, pointer, unknownMask)
-		// The keys of a map can derive from the value, too.
+		// The keys of a map can derive from the value, too. A single former value needs no mask here, because the
+		// privacy of the change hides it.
 		switch old, _ := jsonvalue.ValueAt(before, pointer); old.(type) {
 		case map[string]any, []any:
 			jsonvalue.SetValueAt(before, pointer, formerMask)
 		}
 	}
+
 	m.pointers[key] = pointers
 	m.after[key], _ = object.EncodeForState(after)
 	if before != nil {

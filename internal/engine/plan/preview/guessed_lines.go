@@ -16,11 +16,14 @@ import (
 // the other lines can have a former secret that the plan does not know.
 func (p Preview) privacy() display.PrivacyOf {
 	mayBeEdited, byLine := p.editedObjects(), p.knowsFormerSecrets()
+	// A variable such as ${PASSWORD} is no secret. It only hides a field in which somebody may have replaced it.
 	unedited := p.Component
 	unedited.Hidden.Variables = nil
+
 	return func(key string) diff.Privacy {
 		switch {
 		case mayBeEdited(key):
+			// This comes first, because any line of an edited object can have a password that the plan does not know.
 			return p.Component.Privacy(key)
 		case byLine:
 			return unedited.PrivacyByLine(key)
@@ -29,29 +32,33 @@ func (p Preview) privacy() display.PrivacyOf {
 	}
 }
 
-// editedObjects returns a test for the prior objects into which somebody may have typed any password. After a
-// failed apply or in a takeover, no object needs to come from the values in the state.
+// editedObjects returns a test for the prior objects into which somebody may have typed any password. These are the
+// drifted and imported ones. After a failed apply or in a takeover, all count, because the state's objects need not
+// come from the state's values.
 func (p Preview) editedObjects() func(key string) bool {
 	prior := p.Baseline.Prior
 	if prior == nil {
 		return func(string) bool { return false }
 	}
-	all, edited := !component.IsGood(prior.Status), map[string]bool{}
+
+	allEdited, edited := !component.IsGood(prior.Status), map[string]bool{}
 	for key, entry := range prior.Changes {
 		verb := overview.ParseEntry(entry).Verb
 		edited[key] = verb == overview.Drifted || verb == overview.Imported
 		if edited[key] && p.Planned.Objects[key] == "" {
-			all = true // The plan can show its text under another key, as for a configMapGenerator.
+			allEdited = true // The plan can show its text under another key, as for a configMapGenerator.
 		}
 	}
-	return func(key string) bool { return all || edited[key] }
+	return func(key string) bool { return allEdited || edited[key] }
 }
 
-// knowsFormerSecrets reports whether the plan can search for the data with which the Secrets were applied.
+// knowsFormerSecrets reports whether the plan can search for the data with which the Secrets were applied. Otherwise,
+// a line that it prints may have an old password.
 func (p Preview) knowsFormerSecrets() bool {
 	if p.Baseline.IsCreate() {
 		return false
 	}
+
 	for key := range p.Baseline.Prior.Objects {
 		if strings.HasPrefix(key, object.SecretKind.Kind+"/") && !p.knowsFormerData(key) {
 			return false
@@ -65,11 +72,14 @@ func (p Preview) knowsFormerData(key string) bool {
 	if p.Planned.UnknownContent[key] {
 		return false
 	}
+
 	prior, planned := p.Baseline.Prior, jsonvalue.Object(p.Planned.Objects[key])
 	data, _ := jsonvalue.At(jsonvalue.Object(prior.Objects[key]), "data").(map[string]any)
 	for name, mask := range data {
+		// A mask has a version, which grows when the value changes.
 		stays := mask == jsonvalue.At(planned, "data", name)
 		hash := prior.Private.MaskedValues[key]["/data/"+jsonvalue.Escape(name)].Hash
+		// The hash is that of the applied value, so it says nothing about one that was changed outside Terraform.
 		if mask == fields.DriftedMask || !stays && !p.Component.Hidden.Own.Recognises(hash) {
 			return false
 		}

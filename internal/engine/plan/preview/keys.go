@@ -9,24 +9,31 @@ import (
 //
 // With another target_namespace, a key without a namespace passes to a new object. The former one gets its full ID.
 func (p Preview) RenamedKeys() map[string]object.ID {
+	// With suspend = true, the plan repeats the state, so the keys stay. A takeover is the exception.
 	keepsState := p.Component.Suspend && !p.Baseline.IsTakingOver()
 	if p.Baseline.IsCreate() || keepsState {
 		return nil
 	}
-	renamed, wanted := map[string]object.ID{}, p.Desired.Placements(p.Component.ObjectNamespace())
+
+	renamed, manifestIDs := map[string]object.ID{}, p.Desired.Placements(p.Component.ObjectNamespace())
 	for _, item := range p.Baseline.Prior.Private.Inventory {
 		id, err := object.ParseID(item.ID)
 		if err != nil {
 			continue
 		}
-		spelled, stays := wanted[id]
+
+		manifestID, stays := manifestIDs[id]
 		_, keyIsUsed := p.Planned.Objects[item.Key]
-		// Without a served type, nothing has told the scope of an object.
-		knowsScope := id.Namespace != "" || p.Baseline.Prior.Objects[item.Key] != "" || spelled.Namespace == ""
+		// An ID without a namespace can be that of a cluster-scoped object, or of one whose kind was never served. An
+		// object in the state has existed, so its scope is known. Without a namespace in the manifest, nothing
+		// depends on the scope.
+		knowsScope := id.Namespace != "" || p.Baseline.Prior.Objects[item.Key] != "" || manifestID.Namespace == ""
 		switch {
-		case stays && knowsScope && spelled.String() != item.Key:
-			renamed[item.Key] = spelled
+		case stays && knowsScope && manifestID.String() != item.Key:
+			// The same object is still rendered, and its manifest has gained or lost the namespace.
+			renamed[item.Key] = manifestID
 		case !stays && keyIsUsed && id.Namespace != "" && item.ID != item.Key:
+			// The key now means an object in another target_namespace. The former one needs its own, to be pruned.
 			renamed[item.Key] = id
 		}
 	}

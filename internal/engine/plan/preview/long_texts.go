@@ -14,13 +14,18 @@ func (p Preview) LongTexts(objects map[string]string) fields.LongTexts {
 	return p.textSources(objects).TextsOf(objects)
 }
 
+// textSources returns where the elided texts of some objects can be found: in private state, and in their manifests.
 func (p Preview) textSources(objects map[string]string) fields.TextSources {
-	sources := fields.TextSources{Objects: map[string]*unstructured.Unstructured{}, IsSecret: p.Component.Hidden.Finds}
+	sources := fields.TextSources{
+		Objects:  map[string]*unstructured.Unstructured{},
+		IsSecret: p.Component.Hidden.Finds,
+	}
 	if p.Baseline.Prior != nil {
 		sources.Former = p.Baseline.Prior.Private.LongTexts
 	}
+
 	for _, want := range p.Desired.Rendered.Wants {
-		// An unknown object can differ when Terraform plans again.
+		// A manifest only has the texts of the planned side. An unknown object can differ when Terraform plans again.
 		if !p.Planned.UnknownContent[want.Key] && objects[want.Key] == p.Planned.Objects[want.Key] {
 			sources.Objects[want.Key] = want.Object
 		}
@@ -35,7 +40,9 @@ func (p Preview) changedLongTexts() fields.LongTexts {
 		maps.Copy(texts, p.LongTexts(p.differingObjects(prior.Objects, p.Planned.Objects)))
 		changing, mayBeEdited := p.differingObjects(p.Planned.Objects, prior.Objects), p.editedObjects()
 		maps.Copy(texts, p.LongTexts(changing))
-		// Where an edited object gets a variable back, the line that it replaces can have the password.
+
+		// Where an edited object gets a variable such as ${PASSWORD} back, the line that it replaces can have the
+		// password. An empty text is withheld, so the plan shows no lines.
 		maps.DeleteFunc(changing, func(key, _ string) bool { return !mayBeEdited(key) })
 		for marker, text := range p.LongTexts(changing) {
 			if p.Component.Hidden.FindsVariable(text) {
@@ -55,9 +62,12 @@ func (p Preview) passwordsInLongTexts() map[string]string {
 	return p.textSources(changing).PasswordsIn(changing)
 }
 
-// differingObjects returns the known objects of one side of the apply that the other side does not have like that.
+// differingObjects returns the objects of side that are missing or different in other. One map has the prior objects,
+// and the other the planned ones. Objects with unknown content are left out.
 func (p Preview) differingObjects(side, other map[string]string) map[string]string {
 	changing := maps.Clone(side)
-	maps.DeleteFunc(changing, func(key, text string) bool { return text == other[key] || p.Planned.UnknownContent[key] })
+	maps.DeleteFunc(changing, func(key, text string) bool {
+		return text == other[key] || p.Planned.UnknownContent[key]
+	})
 	return changing
 }

@@ -22,24 +22,28 @@ func (p Planned) WithNoLongerRendered(base record.Baseline) Planned {
 	for _, item := range base.Inventory() {
 		_, rendered := p.Objects[item.Key]
 		digest, known := base.Prior.Private.ManifestDigests[item.Key]
-		needsNoPrune := item.Purged() || lingers(item, base.Prior.Private)
+		needsNoPrune := item.Purged() || isUnprunedHook(item, base.Prior.Private)
+		// Only an object of the recorded revision can stay in it: the state must have its digest and its JSON.
 		if rendered || !known || !needsNoPrune || base.Prior.Objects[item.Key] == "" {
 			continue
 		}
+
 		p.Objects[item.Key], p.ManifestDigests[item.Key] = base.Prior.Objects[item.Key], digest
 		p.NoLongerRendered = append(p.NoLongerRendered, item)
 	}
 	return p
 }
 
-// lingers reports whether an object stays when the chart no longer renders it. Helm never prunes hooks,
-// and charts rely on that.
-func lingers(item record.Item, private record.Private) bool {
+// isUnprunedHook reports whether an object is a hook that stays when the chart no longer renders it. Helm never
+// prunes hooks, and charts rely on that. A hook does leave if its own annotation asks for the deletion, or if it
+// moves to another component.
+func isUnprunedHook(item record.Item, private record.Private) bool {
 	asksForPrune := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete
 	return item.Hook && !asksForPrune && private.MovesTo[item.Key] == ""
 }
 
-// keepFormerHooks retains the objects of former hooks.
+// keepFormerHooks keeps the hooks that the chart no longer renders among the planned objects, so that they are not
+// pruned.
 func (d *describer) keepFormerHooks() {
 	var prior record.Prior
 	if d.Baseline.Prior != nil {
@@ -47,17 +51,21 @@ func (d *describer) keepFormerHooks() {
 	}
 	p, private := &d.Planned, prior.Private.Items()
 	p.Objects = maps.Clone(p.Objects)
+
 	for _, item := range d.Baseline.Inventory() {
-		if !lingers(item, prior.Private) || d.isDesired(item.Key) {
+		if !isUnprunedHook(item, prior.Private) || d.isDesired(item.Key) {
 			continue
 		}
-		// A hook that no longer exists is no reason for an apply. The next revision forgets it.
+
+		// A hook that no longer exists is no reason for an apply, so it stays in the state until the next revision.
+		// If the state lacks it, forgetting it changes no planned object.
 		stateJSON := prior.Objects[item.Key]
 		mayForget := p.Revision > prior.Revision || stateJSON == ""
 		gone := private[item.Key].Absent && mayForget
 		if gone || d.losesCascadeRoot(item.ID) {
 			continue
 		}
+
 		p.NoLongerRendered = append(p.NoLongerRendered, item)
 		if stateJSON != "" {
 			p.Objects[item.Key] = stateJSON
@@ -69,9 +77,11 @@ func (d *describer) keepFormerHooks() {
 // or a CRD of its API group.
 func (d *describer) losesCascadeRoot(id object.ID) bool {
 	return slices.ContainsFunc(d.Baseline.Inventory(), func(root record.Item) bool {
+		// The name of a CRD is its plural and its group, as in certificates.cert-manager.io.
 		_, group, _ := strings.Cut(root.ID.Name, ".")
 		definesGroup := root.ID.GroupKind() == crd.Kind && group == id.Group
 		holds := root.ID == object.ID{Kind: "Namespace", Name: id.Namespace} || definesGroup
+		// A root that is itself a hook does not count, because hooks are normally not pruned.
 		return holds && !root.Hook && !d.isDesired(root.Key) && !record.RemovalOnPrune(root).Orphan
 	})
 }

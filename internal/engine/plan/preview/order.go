@@ -9,20 +9,26 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// inWaves returns the objects that an apply writes or awaits in its waves, and a hook once for each event.
+// inWaves returns the objects that an apply writes or awaits in its waves. Most hooks run between the waves, and are
+// left out. One that has its own order or takes part in a dependency is listed once for each of its steps.
 func inWaves(rendered *desired.Rendered) []*component.Want {
-	wants := slices.DeleteFunc(slices.Concat(rendered.Wants, rendered.Awaited), func(want *component.Want) bool { return want.Hook != nil })
+	wants := slices.DeleteFunc(slices.Concat(rendered.Wants, rendered.Awaited), func(want *component.Want) bool {
+		return want.Hook != nil
+	})
 	for _, step := range rendered.Steps() {
 		wants = append(wants, step.Want)
 	}
+
 	needed := map[string]bool{}
 	for _, want := range wants {
 		for _, id := range want.Policies.DependsOn {
 			needed[id.String()] = true
 		}
 	}
+
 	return slices.DeleteFunc(wants, func(want *component.Want) bool {
-		return want.IsInactiveHook() || !want.JoinsWave(slices.ContainsFunc(want.Spellings(), func(key string) bool { return needed[key] }))
+		return want.IsInactiveHook() ||
+			!want.JoinsWave(slices.ContainsFunc(want.Spellings(), func(key string) bool { return needed[key] }))
 	})
 }
 
@@ -38,24 +44,27 @@ func (p Preview) Waves() (waves component.Waves) {
 // object is purged.
 func (p Preview) orderOf(c overview.Change) overview.Order {
 	var writes []overview.Write
-	var ofUser component.Waves
+	var userWaves component.Waves
 	waves, purges := p.Waves(), false
 	for _, want := range inWaves(p.Desired.Rendered) {
 		if !isChanged(c, want) {
 			continue
 		}
+
 		policies := want.Policies
 		write := overview.Write{Key: want.Key, Wave: waves.Number(policies.ApplyOrder)}
+		// A temporary or replaced hook ends with its event, which is no purge that the user has ordered.
 		if policies.PurgeOrder != nil && !want.IsTemporary() && !want.IsHookWithSharedID() {
 			write.PurgedAfter, purges = max(write.Wave, waves.Number(*policies.PurgeOrder)), true
 		}
-		// The provider itself gives the folder crds/ a wave.
+		// The provider itself gives the folder crds/ a wave, so that one is not the user's.
 		if want.Origin.Folder != object.ChartCRDs {
-			ofUser = ofUser.With(policies.ApplyOrder)
+			userWaves = userWaves.With(policies.ApplyOrder)
 		}
 		writes = append(writes, write)
 	}
-	if len(ofUser) < 2 && !purges {
+
+	if len(userWaves) < 2 && !purges {
 		return nil
 	}
 	return c.OrderOf(writes, len(waves))
@@ -68,8 +77,11 @@ func isChanged(c overview.Change, want *component.Want) bool {
 		return false
 	}
 	if want.Hook != nil {
+		// A hook counts if it runs, whether or not its manifest has changed.
 		return slices.ContainsFunc(c.Hooks, func(hook overview.Hook) bool { return hook.Key == want.Key })
 	}
+
+	// An update of nothing but version labels gets no new entry, and so has no verb here.
 	verb := overview.ParseEntry(c.Entries[want.Key]).Verb
 	changesContent := verb != "" && verb != overview.TakenOver && verb != overview.Imported
 	return c.Unknown[want.Key] || changesContent

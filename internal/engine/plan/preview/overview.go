@@ -15,17 +15,22 @@ func (p Preview) Overview() (text string, known bool) {
 	if p.Component.Suspend {
 		return "", true
 	}
-	c := p.withoutGenerated(p.withKnownFields().Change())
+
+	c := p.withNewObjectsKnown(p.withKnownFields().Change())
 	order := p.orderOf(c)
 	sure := !p.UnknownSettings && !p.dependsOnVariables(c)
 	if sure {
 		c.Counts = p.Planned.countsWith(p.Planned.CreateOrAdopt).String()
 	}
+
+	// These entries say "created", but the apply may adopt the objects.
 	maps.DeleteFunc(c.Entries, func(key, _ string) bool { return p.Planned.CreateOrAdopt[key] })
 	if p.UnknownSettings {
 		// Settings decide which objects stay, and what happens to pods.
 		c.Deleted, c.Staying, c.Entries = nil, nil, nil
 	}
+
+	// The counts leave out postponed deletions, which are still worth an overview.
 	knowsNothing := !sure && len(c.Keys())+len(c.Hooks)+len(c.Postponed()) == 0
 	changesNothing := p.Planned.counts == (counts{}) && len(c.Postponed()) == 0
 	if changesNothing || knowsNothing {
@@ -39,24 +44,26 @@ func (p Preview) dependsOnVariables(c overview.Change) bool {
 	if len(p.Component.Unresolved) == 0 {
 		return false
 	}
-	// They may turn out to be unchanged, so that nothing runs again.
+	// The variables may turn out to be unchanged, so that nothing runs again.
 	updatesWithHooks := !p.Baseline.IsCreate() && len(c.Hooks) > 0
 	mayRun := updatesWithHooks || anyOf(p.Planned.UnknownChange)
 	// Once a password is known, it hides every field that contains it.
-	return mayRun || len(p.Desired.Unresolved()) > 0 || slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential)
+	return mayRun || len(p.Desired.Unresolved()) > 0 ||
+		slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential)
 }
 
-// withoutGenerated treats new objects as known, except for their fields with generated values. Otherwise, the
+// withNewObjectsKnown treats new objects as known, except for their fields with generated values. Otherwise, the
 // checksum of a password would keep the image of a workload out of the first overview.
-func (p Preview) withoutGenerated(c overview.Change) overview.Change {
+func (p Preview) withNewObjectsKnown(c overview.Change) overview.Change {
 	unresolved := p.Desired.Unresolved()
 	c.Unknown = maps.Clone(c.Unknown)
 	for _, want := range p.Desired.Rendered.Wants {
-		if key := want.Key; c.Unknown[key] && c.Before[key] == "" && len(want.NondeterministicFields) > 0 && !slices.Contains(unresolved, key) {
+		if key := want.Key; c.Unknown[key] && c.Before[key] == "" &&
+			len(want.NondeterministicFields) > 0 && !slices.Contains(unresolved, key) {
 			delete(c.Unknown, key)
 		}
 	}
-	return p.coverGenerated(c)
+	return p.hideGeneratedFields(c)
 }
 
 // anyOf reports whether a set has a member.

@@ -8,8 +8,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// schemaChanges compares the schemas of the manifests with those in private state, by key and
-// version. Without these, or if a manifest contains secrets, the plan shows only digests.
+// schemaChanges compares the schemas of the CRDs in the manifests with those in private state, by key and version.
+// Without these, or if a manifest contains secrets, the plan shows only digests.
 func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
 	all, prior := map[string]map[string]overview.Schema{}, p.Baseline.Prior
 	for _, want := range p.Desired.Rendered.Wants {
@@ -22,12 +22,19 @@ func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
 		if err != nil {
 			continue
 		}
+
 		changed := fields.Changed(before, after)
 		all[key] = map[string]overview.Schema{}
 		for version, is := range crd.SchemasOf(want.Object) {
+			// A new version has no former schema to compare with.
 			if was[version] != nil && slices.Contains(changed, ".spec.versions["+version+"].schema") {
 				c := crd.Compare(was[version], is)
-				all[key][version] = overview.Schema{Removed: c.Removed, Stricter: c.Stricter, Defaults: c.Defaults, Added: len(c.Added)}
+				all[key][version] = overview.Schema{
+					Removed:  c.Removed,
+					Stricter: c.Stricter,
+					Defaults: c.Defaults,
+					Added:    len(c.Added),
+				}
 			}
 		}
 	}

@@ -13,18 +13,29 @@ import (
 // Suspend returns the planned values of the state, so that the plan is empty, and a warning about the pending
 // changes. The record keeps the inventory and what was applied last.
 func (p Planned) Suspend(c component.Component, prior *record.Prior) (_ Planned, warnings []fault.Warning) {
+	// A component that is created with suspend = true has no state, and gets one without objects.
 	before := record.Prior{State: record.State{Revision: 1}}
 	if prior != nil {
 		before = *prior
 	}
+
 	pending := display.PendingChanges(before.Objects, p.Objects, p.UnknownContent, c.Privacy)
 	summary := "suspended"
 	if len(pending) > 0 {
 		summary += ": " + p.Summary
-		warnings = append(warnings, fault.Warning{Title: fmt.Sprintf("Component %s is suspended: %s", c, p.Summary), Lines: pending})
+		warnings = append(warnings, fault.Warning{
+			Title: fmt.Sprintf("Component %s is suspended: %s", c, p.Summary),
+			Lines: pending,
+		})
 	}
-	p = Planned{State: before.State, UnknownContent: map[string]bool{}, MaskedValues: before.Private.MaskedValues,
-		ManifestDigests: before.Private.ManifestDigests, Summary: summary}
+
+	p = Planned{
+		State:           before.State,
+		UnknownContent:  map[string]bool{},
+		MaskedValues:    before.Private.MaskedValues,
+		ManifestDigests: before.Private.ManifestDigests,
+		Summary:         summary,
+	}
 	p.Objects, p.Changes = maps.Clone(before.Objects), maps.Clone(before.Changes)
 	p.Revision, p.Status = max(before.Revision, 1), record.StatusSuspended
 	return p, warnings

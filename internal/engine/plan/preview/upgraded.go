@@ -13,14 +13,18 @@ import (
 // applied from the same manifests, and that have not drifted. This version may mask other fields of
 // them. That changes the state, but begins no revision and runs no Job again.
 func (p Preview) UnchangedSinceUpgrade() map[string]bool {
-	if p.Baseline.IsCreate() || p.Baseline.LacksRecord() || p.Baseline.Record.MigratedFrom == 0 || p.Component.Stopped {
+	if p.Baseline.IsCreate() || p.Baseline.LacksRecord() ||
+		p.Baseline.Record.MigratedFrom == 0 || p.Component.Stopped {
 		return nil
 	}
+
 	unchanged, recorded, stamper := map[string]bool{}, p.Baseline.Record.Keys(), p.Stamper()
 	for _, want := range p.Desired.Rendered.Wants {
 		item := recorded[want.Key]
-		// The digest of a hook continues with its step.
-		if item != nil && !p.Planned.UnknownContent[want.Key] && item.Planned == p.Baseline.Prior.Objects[want.Key] &&
+		// The state differs from the record's text if the object has drifted. The digest of a hook can have a suffix
+		// for its step.
+		if item != nil && !p.Planned.UnknownContent[want.Key] &&
+			item.Planned == p.Baseline.Prior.Objects[want.Key] &&
 			strings.HasPrefix(item.Digest, stamper.Stamp(want)) {
 			unchanged[want.Key] = true
 		}
@@ -33,26 +37,32 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 func (p Preview) PriorManifestDigests() map[string]string {
 	digests := maps.Clone(p.Baseline.Prior.Private.ManifestDigests)
 	for key := range p.UnchangedSinceUpgrade() {
-		// Any other digest is that of a failed apply, which has not reached the object.
-		if digests[key] == object.ShortDigest(p.Baseline.Prior.Objects[key]) || digests[key] == string(component.NondeterministicContent) {
+		// The digest is that of the state's text, or the placeholder for generated values. Any other is that of a
+		// failed apply, which has not reached the object.
+		if digests[key] == object.ShortDigest(p.Baseline.Prior.Objects[key]) ||
+			digests[key] == string(component.NondeterministicContent) {
 			digests[key] = p.Planned.ManifestDigests[key]
 		}
 	}
+
+	// If the source or an input has changed, a new mask or ignored field may be the user's change.
 	if p.Baseline.Record != nil && p.Generation() != p.Baseline.Record.HookRun.Generation {
 		return digests
 	}
+
 	// With the same source and inputs, only the provider can have changed which fields are masked or ignored.
 	rendered := cmp.Or(p.Desired.Running, p.Desired.Rendered)
-	update := func(key string, want *component.Want) {
-		if before := digests[key]; before != "" && before != p.Planned.ManifestDigests[key] && before == p.formerDigest(key, want) {
+	acceptNewMasks := func(key string, want *component.Want) {
+		if before := digests[key]; before != "" &&
+			before != p.Planned.ManifestDigests[key] && before == p.formerDigest(key, want) {
 			digests[key] = p.Planned.ManifestDigests[key]
 		}
 	}
 	for _, want := range rendered.Wants {
-		update(want.Key, want)
+		acceptNewMasks(want.Key, want)
 	}
 	for _, hook := range rendered.Hooks {
-		update(hook.InventoryKey(), hook.Want)
+		acceptNewMasks(hook.InventoryKey(), hook.Want)
 	}
 	return digests
 }
@@ -66,6 +76,7 @@ func (p Preview) formerDigest(key string, want *component.Want) string {
 		_, masked := masks.Before[key][pointer]
 		return !masked
 	})
+
 	text, _, err := masks.Show(key, &former)
 	if err != nil || p.Planned.UnknownContent[key] {
 		return ""

@@ -22,26 +22,34 @@ func (pv Previewer) Build(ctx context.Context, req desired.Request) (desired.Set
 	if len(omitted) == 0 {
 		return set, nil
 	}
+
+	// Either the author has dropped these CRDs, or the templates omit them because their kinds exist. A rendering
+	// without these kinds tells which.
 	req.Release.Capabilities = req.Release.Capabilities.Without(crd.APIVersions(omitted...))
-	other, err := pv.Renderer.Build(ctx, req)
+	withoutKinds, err := pv.Renderer.Build(ctx, req)
+	// If it fails, the first rendering stands. Its questions are then unknown, so any kind may matter.
 	asked := component.AskedAPIs{All: true}
 	if err == nil {
-		asked = set.Rendered.Asked.Union(other.Rendered.Asked)
-		if len(omittedCRDs(req.Prior, other)) < len(omitted) {
-			set = other
+		asked = set.Rendered.Asked.Union(withoutKinds.Rendered.Asked)
+		if len(omittedCRDs(req.Prior, withoutKinds)) < len(omitted) {
+			set = withoutKinds
 		}
 	}
-	// The choice depends on the questions of both renderings. The renderer keeps the original.
+
+	// The choice depends on the questions of both renderings. They go into a copy, because the renderer has cached
+	// the original.
 	chosen := *set.Rendered
 	chosen.Asked, set.Rendered = asked, &chosen
+	// The second rendering's error is ignored, but an interruption must not be.
 	return set, ctx.Err()
 }
 
-// omittedCRDs returns the own CRDs of a state that a rendering lacks.
+// omittedCRDs returns the CRDs that the component owns according to its state, and that a rendering lacks.
 func omittedCRDs(prior *record.Prior, set desired.Set) (omitted []object.Manifest) {
 	for _, item := range prior.Items() {
 		isItem := func(want *component.Want) bool { return want.ID == item.ID }
-		if item.ID.GroupKind() == crd.Kind && !item.OwnedByOthers && !slices.ContainsFunc(set.Rendered.Wants, isItem) {
+		if item.ID.GroupKind() == crd.Kind && !item.OwnedByOthers &&
+			!slices.ContainsFunc(set.Rendered.Wants, isItem) {
 			omitted = append(omitted, record.AppliedCRD(&item)...)
 		}
 	}

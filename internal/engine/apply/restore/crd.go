@@ -13,25 +13,29 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// holdBackCRD reports whether an object is a CRD from crds/ that has to keep its new content.
+// holdBackCRD reports whether an object is a CRD from crds/ that has to keep its new content, and notes why in o.
 // That is so if the former content lacks a stored version, or a field that others have begun to use.
 func (r *Rollback) holdBackCRD(ctx context.Context, o *formerObject, live *unstructured.Unstructured) (bool, error) {
-	isProtected := func(change *decide.Change) bool {
+	isFromCRDsFolder := func(change *decide.Change) bool {
 		return change.ID == o.change.ID && change.Origin.Folder == object.ChartCRDs
 	}
-	if o.change.ID.GroupKind() != crd.Kind || !slices.ContainsFunc(r.Changes, isProtected) {
+	if o.change.ID.GroupKind() != crd.Kind || !slices.ContainsFunc(r.Changes, isFromCRDsFolder) {
 		return false, nil
 	}
+
 	update := stored.Update{Live: live, Manifest: o.original.Object, Rewritten: map[object.ID]string{}}
+	// The rollback also restores or deletes the custom resources in the backup. So the fields that the update has
+	// given them are no reason to keep the CRD.
 	for _, item := range r.Ledger.Record().Inventory {
 		if r.Backup.Has(item.Key) {
 			update.Rewritten[item.ID] = item.Planned
 		}
 	}
+
 	report, err := update.Survey(ctx, r.Access, stored.Losses)
 	if err != nil || !report.TakesAway() {
 		return false, err
 	}
-	o.differs = "it keeps its new content, which is in use (" + phrase.Listed(report.Obstacles()) + ")"
+	o.difference = "it keeps its new content, which is in use (" + phrase.Listed(report.Obstacles()) + ")"
 	return true, nil
 }

@@ -10,12 +10,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
-// interruptedRollback is how long a rollback may take after an interruption. Nothing renews the
+// interruptedRollbackTimeout is how long a rollback may take after an interruption. Nothing renews the
 // Lease then, but it lasts a little longer.
-const interruptedRollback = 10 * time.Second
+const interruptedRollbackTimeout = 10 * time.Second
 
-// outlive returns a context for a rollback. It lasts a little longer than ctx, unless another run
-// has taken over the component.
+// outlive returns a context for a rollback. It ends [interruptedRollbackTimeout] after ctx, so that a rollback can
+// follow Ctrl-C. It ends at once if another run has taken over the component.
 func outlive(ctx context.Context) (context.Context, context.CancelFunc) {
 	outliving, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
@@ -23,22 +23,25 @@ func outlive(ctx context.Context) (context.Context, context.CancelFunc) {
 			cancel(fault.ErrLostLease)
 			return
 		}
-		time.AfterFunc(interruptedRollback, func() { cancel(context.Cause(ctx)) })
+		time.AfterFunc(interruptedRollbackTimeout, func() { cancel(context.Cause(ctx)) })
 	})
+
 	return outliving, func() {
 		stop()
 		cancel(nil)
 	}
 }
 
-// cancelledWait is how long a rollback waits after Ctrl-C: once for pods and added objects to go, and once for stuck pods.
-// GitHub Actions sends its second signal after 7.5 seconds, and Terraform then prints no error.
+// cancelledWait is how long a rollback waits after Ctrl-C: once for the deletion of pods and added objects, and once
+// for stuck pods. GitHub Actions sends its second signal after 7.5 seconds, and Terraform then prints no error.
 const cancelledWait = 2500 * time.Millisecond
 
-// isCancelled reports whether somebody has stopped the run. No second signal follows the limit of a timeouts block.
+// isCancelled reports whether somebody has stopped the run. The limit of a timeouts block does not count, because
+// no second signal follows it.
 func isCancelled(run context.Context) bool { return run.Err() != nil && !fault.IsOutOfTime(run) }
 
-// waitLimitAfter lets some waits share [cancelledWait] once a run is cancelled. isOver reports whether they have used it up.
+// waitLimitAfter lets some waits share [cancelledWait] once a run is cancelled. That time begins when the first of
+// them meets the cancellation. isOver reports whether they have used it up.
 func waitLimitAfter(run context.Context) (_ prune.WaitLimit, isOver func() bool) {
 	over, end := context.WithCancel(context.WithoutCancel(run))
 	countDown := sync.OnceFunc(func() {
@@ -46,6 +49,7 @@ func waitLimitAfter(run context.Context) (_ prune.WaitLimit, isOver func() bool)
 			time.AfterFunc(cancelledWait, end)
 		}
 	})
+
 	return func(ctx context.Context) (context.Context, context.CancelFunc) {
 		limited, cancel := context.WithCancel(ctx)
 		forgetRun := context.AfterFunc(run, countDown)

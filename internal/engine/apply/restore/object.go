@@ -38,7 +38,11 @@ type Result struct {
 // manifest would reset them to defaults. The field managers show what others have changed since.
 // Therefore a rollback writes the content first, and then the field managers if they still differ.
 func Object(
-	ctx context.Context, s *session.Access, served object.Type, original record.Original, live *unstructured.Unstructured,
+	ctx context.Context,
+	s *session.Access,
+	served object.Type,
+	original record.Original,
+	live *unstructured.Unstructured,
 ) (Result, error) {
 	result := Result{Live: live}
 	before := original.Object.DeepCopy()
@@ -47,6 +51,8 @@ func Object(
 	if err != nil {
 		return result, fmt.Errorf("comparing it with its previous content: %w", err)
 	}
+
+	// First the content.
 	if operations := operationsFor(live, changes.content); len(operations) > 0 {
 		if applied := formerApply(ctx, s, served, before, live, changes.content); applied != nil {
 			result.Live, err = s.Cluster.Apply(ctx, served, applied, cluster.Persist)
@@ -54,6 +60,8 @@ func Object(
 			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operations)
 		}
 		if cluster.IsUnnamedLoss(err) {
+			// For example, the former StatefulSet has fewer replicas and whenScaled: Delete. No plan has announced
+			// the loss of these PVCs, so the object gets the policy Retain. The same goes for a released volume.
 			loss.Keep(served.GVK.GroupKind(), changes.content)
 			result.Retains = true
 			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operationsFor(live, changes.content))
@@ -63,6 +71,8 @@ func Object(
 		}
 		result.Changed = true
 	}
+
+	// Then the field managers, unless the write has already restored them.
 	entries, err := managersAfter(s, original, result.Live, changes.theirs)
 	if err != nil {
 		return result, err
@@ -70,6 +80,7 @@ func Object(
 	if sameManagers(entries, result.Live.GetManagedFields()) {
 		return result, nil
 	}
+
 	awaitStatus(ctx, s, served, live, result.Live)
 	restored, err := s.Cluster.SetManagers(ctx, served, result.Live, entries)
 	if err != nil {
@@ -85,6 +96,7 @@ func keepSize(before, live *unstructured.Unstructured) bool {
 	if live.GroupVersionKind().GroupKind() != object.PVCKind {
 		return false
 	}
+
 	was, _ := jsonvalue.ValueAt(before.Object, object.PVCSize)
 	is, _ := jsonvalue.ValueAt(live.Object, object.PVCSize)
 	if object.CompareSizes(was, is) == 0 {
@@ -96,11 +108,12 @@ func keepSize(before, live *unstructured.Unstructured) bool {
 
 // systemMetadata are the fields of the metadata that only the API server sets.
 var systemMetadata = []string{
-	"creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid",
+	"creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation",
+	"managedFields", "resourceVersion", "selfLink", "uid",
 }
 
-// substance returns the content of an object without its status and what only the API server sets.
-func substance(obj *unstructured.Unstructured) map[string]any {
+// writableContent returns the content of an object without its status and what only the API server sets.
+func writableContent(obj *unstructured.Unstructured) map[string]any {
 	copied := obj.DeepCopy()
 	delete(copied.Object, "status")
 	for _, field := range systemMetadata {
@@ -112,21 +125,28 @@ func substance(obj *unstructured.Unstructured) map[string]any {
 // operationsFor returns the JSON patch that turns a live object into the wanted content. It is empty
 // if nothing differs.
 func operationsFor(live *unstructured.Unstructured, wanted map[string]any) []cluster.Operation {
-	is := substance(live)
+	is := writableContent(live)
+	// The metadata is patched key by key, because replacing it as a whole would drop what the API server has set.
 	metadata, _ := is["metadata"].(map[string]any)
 	wantedMetadata, _ := wanted["metadata"].(map[string]any)
 	operations := differences("/metadata/", metadata, wantedMetadata, "name", "namespace")
 	return append(operations, differences("/", is, wanted, "apiVersion", "kind", "metadata")...)
 }
 
-// differences returns the operations for the keys in which two maps differ.
+// differences returns the operations for the keys in which two maps differ. In a JSON patch, "add" also replaces.
 func differences(path string, is, wanted map[string]any, except ...string) []cluster.Operation {
 	var operations []cluster.Operation
 	for key, value := range wanted {
-		if current, has := is[key]; !slices.Contains(except, key) && (!has || !equality.Semantic.DeepEqual(current, value)) {
-			operations = append(operations, cluster.Operation{Op: "add", Path: path + jsonvalue.Escape(key), Value: value})
+		if current, has := is[key]; !slices.Contains(except, key) &&
+			(!has || !equality.Semantic.DeepEqual(current, value)) {
+			operations = append(operations, cluster.Operation{
+				Op:    "add",
+				Path:  path + jsonvalue.Escape(key),
+				Value: value,
+			})
 		}
 	}
+
 	for key := range is {
 		if _, stays := wanted[key]; !stays && !slices.Contains(except, key) {
 			operations = append(operations, cluster.Operation{Op: "remove", Path: path + jsonvalue.Escape(key)})

@@ -22,10 +22,11 @@ type Outcome struct {
 	added  []*addedObject
 	// patched are the objects of others whose patch is as before the update again.
 	patched []*formerObject
+
 	// unready are the restored objects that are not ready again, with the reason.
 	unready []string
-	// unwaited means that an interruption has ended the wait for the restored objects.
-	unwaited bool
+	// waitInterrupted means that an interruption has ended the wait for the restored objects.
+	waitInterrupted bool
 	// unfinished is the reason why a later apply has to continue; nil if nothing is left to do.
 	unfinished error
 }
@@ -40,39 +41,52 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	if r.unfinished != nil {
 		return r.unfinishedRecord(failed)
 	}
+
+	// Some of the failed update remains: its number, the namespaces that it has created, and the values that it has
+	// generated. The backup exists until this record is saved.
 	rec := *r.backup.Record
-	rec.Applies, rec.Holder, rec.ProviderVersion, rec.HasBackup = failed.Applies, failed.Holder, failed.ProviderVersion, true
+	rec.Applies, rec.Holder, rec.ProviderVersion, rec.HasBackup =
+		failed.Applies, failed.Holder, failed.ProviderVersion, true
 	rec.Namespaces, rec.Generated = failed.Namespaces, generated.Restored(rec.Generated, failed.Generated)
 	rec.HelmGeneratedFields = generated.RestoredFields(rec.HelmGeneratedFields, failed.HelmGeneratedFields)
-	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloned(rec.MaskedValues)
+	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloneMaskedValues(rec.MaskedValues)
+
 	for _, o := range r.former {
 		switch item := rec.Find(o.change.ID); {
 		case item == nil:
+			// The former record lacks the object, for example because the update was to adopt it.
 		case o.ended:
-			// Its absence is expected.
+			// The Job counts as done. So its absence is no drift, and it only runs again if its manifest changes.
 			item.Phase = record.Completed
 		case o.recreated:
 			item.UID = o.live.GetUID()
 		}
 		if !o.settled {
+			// The object may still have the content of the update.
 			copyItem(failed, &rec, o.original.Key)
 		}
 	}
+
 	for _, item := range failed.Inventory {
 		// Others may have changed the values that a patch has to restore.
 		if item.IsPatch && rec.Find(item.ID) != nil {
 			rec.Find(item.ID).Undo = item.Undo
 		}
 	}
+
+	// An added object that stays must be in the inventory, so that a later prune or destroy finds it.
 	for _, o := range r.added {
 		if o.exists && !o.deleted {
 			copyItem(failed, &rec, o.item.Key)
 		}
 	}
+
+	// The component is only Ready again if it was before, and if all its objects are restored and ready. After an
+	// interruption, the latter is unknown.
 	switch {
-	case r.unwaited:
+	case r.waitInterrupted:
 		rec.Phase, rec.Reason = record.Error, record.ReasonInterrupted
-	case rec.Phase != record.Ready, len(r.unready) > 0, r.refused() > 0:
+	case rec.Phase != record.Ready, len(r.unready) > 0, r.countUnrestored() > 0:
 		rec.Phase, rec.Reason = record.Error, record.ReasonRolledBack
 	}
 	return &rec
@@ -83,7 +97,8 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 func (r *Outcome) unfinishedRecord(failed *record.Record) *record.Record {
 	rec := *failed
 	rec.Phase, rec.Reason = record.Error, record.ReasonRollingBack
-	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloned(rec.MaskedValues)
+	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloneMaskedValues(rec.MaskedValues)
+
 	for _, o := range r.former {
 		if o.settled && !o.ended {
 			copyItem(r.backup.Record, &rec, o.original.Key)
@@ -92,7 +107,8 @@ func (r *Outcome) unfinishedRecord(failed *record.Record) *record.Record {
 	return &rec
 }
 
-func cloned(leaves map[string]map[string]record.MaskedValue) map[string]map[string]record.MaskedValue {
+// cloneMaskedValues returns a copy that is never nil, so that [copyItem] can write to it.
+func cloneMaskedValues(leaves map[string]map[string]record.MaskedValue) map[string]map[string]record.MaskedValue {
 	if leaves == nil {
 		return map[string]map[string]record.MaskedValue{}
 	}
@@ -105,15 +121,19 @@ func copyItem(from, to *record.Record, key string) {
 	if item == nil {
 		return
 	}
-	to.Inventory = append(slices.DeleteFunc(to.Inventory, func(old record.Item) bool { return old.ID == item.ID }), *item)
+
+	to.Inventory = append(
+		slices.DeleteFunc(to.Inventory, func(old record.Item) bool { return old.ID == item.ID }),
+		*item,
+	)
 	delete(to.MaskedValues, key)
 	if leaves := from.MaskedValues[key]; leaves != nil {
 		to.MaskedValues[key] = leaves
 	}
 }
 
-// refused counts the objects that could not be restored.
-func (r *Outcome) refused() int {
+// countUnrestored counts the objects that could not be restored.
+func (r *Outcome) countUnrestored() int {
 	refused := 0
 	for _, o := range r.former {
 		if !o.settled {
@@ -129,12 +149,18 @@ func (r *Outcome) State(rec *record.Record) record.State {
 	objects, changes := maps.Clone(r.backup.Objects), maps.Clone(r.backup.Changes)
 	before := r.backup.Record.Keys()
 	for _, item := range rec.Inventory {
+		// Such an item comes from the failed update. Planned is empty if the object was never applied.
 		if was := before[item.Key]; item.Planned != "" && (was == nil || was.Planned != item.Planned) {
 			objects[item.Key], changes[item.Key] = item.Planned, item.Changed
 		}
 	}
+
 	return record.State{
-		Objects: objects, Changes: changes, Status: record.StatusOf(rec), Revision: rec.Revision, Artifact: component.Artifact(rec.Artifact),
+		Objects:   objects,
+		Changes:   changes,
+		Status:    record.StatusOf(rec),
+		Revision:  rec.Revision,
+		Artifact:  component.Artifact(rec.Artifact),
 		ChartInfo: rec.ChartInfo,
 	}
 }
@@ -144,13 +170,15 @@ func (r *Outcome) Report(s *session.Access, name string) error {
 	var restored, recreated, deleted, differs []string
 	for _, o := range r.former {
 		id := o.change.ID.String()
+		// Problems come first, because a restored or recreated object can still differ. An object that
+		// needed no write is not listed.
 		switch {
 		case o.err != nil:
 			differs = append(differs, failureOf(s, o.change.ID, o.err))
 		case !o.settled:
 			differs = append(differs, id+": the rollback ran out of time")
-		case o.differs != "":
-			differs = append(differs, id+": "+o.differs)
+		case o.difference != "":
+			differs = append(differs, id+": "+o.difference)
 		case o.recreated:
 			recreated = append(recreated, id)
 		case o.live != nil:
@@ -161,13 +189,14 @@ func (r *Outcome) Report(s *session.Access, name string) error {
 		switch {
 		case o.deleted:
 			deleted = append(deleted, o.item.ID.String())
-		case o.stays != "":
-			differs = append(differs, o.item.ID.String()+" stays: "+o.stays)
+		case o.whyStays != "":
+			differs = append(differs, o.item.ID.String()+" stays: "+o.whyStays)
 		}
 	}
 	for _, o := range r.patched {
 		restored = append(restored, o.change.ID.String())
 	}
+
 	var lines []string
 	add := func(title string, entries []string) {
 		if len(entries) > 0 {
@@ -183,14 +212,18 @@ func (r *Outcome) Report(s *session.Access, name string) error {
 	if len(lines) == 0 && r.unfinished == nil {
 		lines = []string{" The update has not changed any objects.", ""}
 	}
-	return &fault.ComponentError{Title: r.title(name), Err: fmt.Errorf("%s%s", strings.Join(append(lines, ""), "\n"), r.advice(s))}
+
+	return &fault.ComponentError{
+		Title: r.title(name),
+		Err:   fmt.Errorf("%s%s", strings.Join(append(lines, ""), "\n"), r.advice(s)),
+	}
 }
 
 func (r *Outcome) title(name string) string {
 	switch {
 	case r.unfinished != nil:
 		return fmt.Sprintf("The rollback of component %s is not finished", name)
-	case r.refused() > 0:
+	case r.countUnrestored() > 0:
 		return fmt.Sprintf("Component %s was partly rolled back", name)
 	}
 	return fmt.Sprintf("Component %s was rolled back", name)
@@ -200,7 +233,8 @@ func (r *Outcome) advice(s *session.Access) string {
 	if r.unfinished != nil {
 		return fmt.Sprintf(" The rollback was interrupted: %s.\n The backup of the previous objects still exists. "+
 			"Run terraform apply again to continue the update. "+
-			"If the update fails again, the provider restores the same objects.", firstLine(s.Clean(r.unfinished.Error())))
+			"If the update fails again, the provider restores the same objects.",
+			firstLine(s.Clean(r.unfinished.Error())))
 	}
 	return " The next plan shows the update again. Correct the cause before you apply it."
 }

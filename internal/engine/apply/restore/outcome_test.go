@@ -37,7 +37,7 @@ func TestOutcome(t *testing.T) {
 		"everything is restored":   {a: restored, b: deleted, want: "Ready map[a:old]", says: "Restored:\n   Secret/a"},
 		"the update had not begun": {a: formerObject{settled: true}, want: "Ready map[a:old]", says: "has not changed any objects"},
 		"an added object stays": {
-			a: restored, b: addedObject{exists: true, stays: "data"}, want: "Ready map[a:old b:new]", says: "Secret/b stays: data",
+			a: restored, b: addedObject{exists: true, whyStays: "data"}, want: "Ready map[a:old b:new]", says: "Secret/b stays: data",
 		},
 		"an object is refused": {a: formerObject{err: errors.New("denied")}, b: deleted, want: "Error map[a:new]", says: "Secret/a: denied"},
 		"an error names the object itself": {

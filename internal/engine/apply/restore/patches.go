@@ -20,15 +20,22 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// savePatch adds the patch to a backup that a change is about to replace.
+// savePatch adds to a backup the patch that a change is about to replace. A patch is the set of fields that the
+// component has set on an object of somebody else.
 //
 // The values of a patch may be secret, so the record does not have them. A backup reads them from the
 // patched object.
-func (b *Backup) savePatch(ctx context.Context, owner component.Owner, change *decide.Change, backup *record.Backup) error {
+func (b *Backup) savePatch(
+	ctx context.Context, owner component.Owner, change *decide.Change, backup *record.Backup,
+) error {
 	before := backup.Record.Find(change.ID)
-	if change.Action != decide.Patch || change.Unreadable || before == nil || before.Undo == nil || backup.Patches[before.Key] != nil {
+	// Without Undo, the component had not patched the object before the update. A saved patch is never replaced,
+	// because a killed run may have changed the object since.
+	if change.Action != decide.Patch || change.Unreadable ||
+		before == nil || before.Undo == nil || backup.Patches[before.Key] != nil {
 		return nil
 	}
+
 	content, _, err := livePatch(ctx, b.access, b.budget, owner, before)
 	if err != nil {
 		return err
@@ -40,12 +47,15 @@ func (b *Backup) savePatch(ctx context.Context, owner component.Owner, change *d
 	return nil
 }
 
-// livePatch returns the patch that an object has now, which is null for none.
+// livePatch returns the patch that an object has now, which is null for none. exists says whether the object does.
 func livePatch(
 	ctx context.Context, s *session.Access, budget *retry.Budget, owner component.Owner, item *record.Item,
 ) (_ json.RawMessage, exists bool, _ error) {
 	retries := cluster.RetryPolicy{cluster.Webhook: cluster.UntilDeadline, cluster.Unreachable: s.Outage}
-	live, err := budget.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) { return observe.GetItem(ctx, s, item) })
+	live, err := budget.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) {
+		return observe.GetItem(ctx, s, item)
+	})
+
 	var content map[string]any
 	if err == nil && live != nil {
 		content, err = send.AppliedPatch(owner, live, item.Undo)
@@ -53,6 +63,7 @@ func livePatch(
 	if err != nil {
 		return nil, false, err
 	}
+
 	text, err := json.Marshal(content)
 	return text, live != nil, err
 }
@@ -67,12 +78,21 @@ func (r *Rollback) restorePatches(ctx context.Context) error {
 		if !differs {
 			continue
 		}
-		served, err := r.Access.Cluster.Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
+
+		served, err := r.Access.Cluster.Catalog.AnyTypeFor(
+			ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind),
+		)
 		if err != nil {
 			return err
 		}
-		want := &component.Want{Key: item.Key, ID: item.ID, Type: served, Policies: component.Policies{Update: component.UpdatePatch}}
+		want := &component.Want{
+			Key:      item.Key,
+			ID:       item.ID,
+			Type:     served,
+			Policies: component.Policies{Update: component.UpdatePatch},
+		}
 		want.Policies.StatusHints.ReadyWhen, want.Policies.StatusHints.FailedWhen = item.ReadyWhen, item.FailedWhen
+
 		o := &formerObject{change: &decide.Change{Want: want, Action: decide.Patch}}
 		o.live, err = r.Writer.Patch(ctx, o.change, content, r.Ledger)
 		if err != nil {
@@ -84,15 +104,22 @@ func (r *Rollback) restorePatches(ctx context.Context) error {
 }
 
 // formerPatch returns the patch that an object had before the update, and whether it has another one now.
-func (r *Rollback) formerPatch(ctx context.Context, item *record.Item) (content map[string]any, differs bool, _ error) {
+// If it differs, nil content means that the object had no patch.
+func (r *Rollback) formerPatch(
+	ctx context.Context, item *record.Item,
+) (content map[string]any, differs bool, _ error) {
 	before := r.Backup.Record.Find(item.ID)
 	if item.Undo == nil || before == nil || before.Undo == nil {
+		// Either the object is not patched, or the update has patched it for the first time, which is taken back.
 		return nil, item.Undo != nil, nil
 	}
+
 	former := r.Backup.Patches[before.Key]
 	if former == nil {
+		// The backup has only the patches that the update was to replace.
 		return nil, false, nil
 	}
+
 	current, exists, err := livePatch(ctx, r.Access, r.Budget, r.Owner, item)
 	if err != nil || !exists || bytes.Equal(current, former) {
 		return nil, false, err

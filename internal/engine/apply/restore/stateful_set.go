@@ -17,6 +17,7 @@ import (
 // and their managers. It is recreated only if it still differs then.
 func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *unstructured.Unstructured) error {
 	change := &decide.Change{Want: o.change.Want, Live: live}
+	// The update may have failed between the deletion of a StatefulSet and the creation of its successor.
 	if err := r.Writer.Resume(ctx, change); err != nil {
 		return err
 	}
@@ -24,12 +25,16 @@ func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *u
 	if live == nil || live.GetDeletionTimestamp() != nil || !send.KeepsPods(change) {
 		return r.recreateFormer(ctx, o, live)
 	}
+
+	// Restore all fields that can change in place. Immutable ones, such as the PVC templates, keep their live values.
 	mutable := formerObject{original: o.original, change: o.change, live: live}
 	mutable.original.Object = send.Predecessor(o.original.Object, live)
 	if err := r.restoreContent(ctx, &mutable, live); err != nil {
 		return err
 	}
+
 	if !equality.Semantic.DeepEqual(mutable.original.Object, o.original.Object) {
+		// The former object differs in a field that was left out above.
 		return r.recreateFormer(ctx, o, mutable.live)
 	}
 	o.live, o.recreated = mutable.live, true

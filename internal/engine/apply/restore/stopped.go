@@ -9,21 +9,25 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// startStopped gives back the replicas that a hook has taken for its migration. The backup lacks an unchanged workload,
-// and for a changed one, the hook's edit would stay like that of any other tool.
+// startStopped gives back the replicas that a hook has taken for its migration. Restoring the objects does not do
+// that. The backup lacks an unchanged workload, and for a changed one, the hook's edit stays like that of any tool.
 func (r *Rollback) startStopped(ctx context.Context) error {
 	stopped, err := r.StoppedByHooks(ctx)
 	if err != nil {
 		return err
 	}
+
 	for _, before := range stopped {
 		if _, fixed := before.FixedReplicas(); !fixed {
+			// The component does not decide about these replicas, for example because ignore_fields lists them.
 			continue
 		}
+
 		o, err := r.formerOf(ctx, before)
 		if err != nil {
 			return err
 		}
+		// A recreated workload has got its former replicas with its content. One that is not restored keeps its error.
 		if o.settled && !o.recreated {
 			replicas, _ := object.ReplicasOf(before.Live.Object)
 			o.live, o.err = r.Writer.Scale(ctx, &decide.Change{Want: o.change.Want, Live: before.Live}, replicas)
@@ -35,9 +39,12 @@ func (r *Rollback) startStopped(ctx context.Context) error {
 
 // formerOf returns the entry of a workload in the outcome. It adds one if the update has not changed the workload.
 func (r *Rollback) formerOf(ctx context.Context, before *decide.Change) (*formerObject, error) {
-	if at := slices.IndexFunc(r.outcome.former, func(o *formerObject) bool { return o.change.ID == before.ID }); at >= 0 {
+	if at := slices.IndexFunc(r.outcome.former, func(o *formerObject) bool {
+		return o.change.ID == before.ID
+	}); at >= 0 {
 		return r.outcome.former[at], nil
 	}
+
 	o, err := r.formerObject(ctx, record.Original{Key: before.Key, Object: before.Live})
 	if err != nil {
 		return nil, err

@@ -19,7 +19,8 @@ import (
 // be a kind from additional_managed_types, whose ID has no name.
 type cascadeRoot struct {
 	id object.ID
-	// stays means that the root is not deleted, and may belong to others.
+	// stays means that the root is not deleted, and may belong to others. Its instances are read because they
+	// may lose their operator.
 	stays bool
 }
 
@@ -35,9 +36,11 @@ func deletedRoots(removals []*record.Removal) (roots []cascadeRoot) {
 	return roots
 }
 
+// is reports whether the root is an object of a kind. A managed type is no object.
 func (root cascadeRoot) is(kind schema.GroupKind) bool {
 	return root.id.GroupKind() == kind && !root.isManagedType()
 }
+
 func (root cascadeRoot) isNamespace() bool   { return root.is(object.NamespaceKind) }
 func (root cascadeRoot) isAPIService() bool  { return root.is(object.APIServiceKind) }
 func (root cascadeRoot) isManagedType() bool { return root.id.Name == "" }
@@ -62,7 +65,7 @@ func (root cascadeRoot) nameOf(o *occupant) string {
 	return name
 }
 
-// question says what a check of a Namespace or an APIService has to find out.
+// question completes the message "The provider cannot check whether", for a Namespace or an APIService.
 func (root cascadeRoot) question() string {
 	if root.isNamespace() {
 		return "namespace " + root.id.Name + " contains other objects"
@@ -72,36 +75,52 @@ func (root cascadeRoot) question() string {
 
 // apiServiceOf returns the APIService of a group. The API server requires this name.
 func apiServiceOf(gv schema.GroupVersion) object.ID {
-	return object.ID{Group: object.APIServiceKind.Group, Kind: object.APIServiceKind.Kind, Name: gv.Version + "." + gv.Group}
+	return object.ID{
+		Group: object.APIServiceKind.Group,
+		Kind:  object.APIServiceKind.Kind,
+		Name:  gv.Version + "." + gv.Group,
+	}
 }
 
 // discover returns the deletable types that roots and patterns can have, and fails if one of their groups does not
 // answer. The exception is an API that the deletion itself may have stopped, after the first check had passed.
-func (g Safeguard) discover(ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern) ([]object.Type, error) {
+func (g Safeguard) discover(
+	ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern,
+) ([]object.Type, error) {
 	question := "other custom resources of the kinds in additional_managed_types exist"
-	namespace, service := slices.IndexFunc(roots, cascadeRoot.isNamespace), slices.IndexFunc(roots, cascadeRoot.isAPIService)
+	namespace, service := slices.IndexFunc(roots, cascadeRoot.isNamespace),
+		slices.IndexFunc(roots, cascadeRoot.isAPIService)
 	switch {
 	case namespace >= 0:
 		question = roots[namespace].question()
 	case service >= 0:
 		question = roots[service].question()
 	case len(patterns) == 0:
+		// Any roots are CRDs, which define their types themselves.
 		return nil, nil
 	}
+
+	// A Namespace can contain objects of any group.
 	selected := func(gv schema.GroupVersion) bool {
 		return namespace >= 0 || slices.Contains(roots, cascadeRoot{id: apiServiceOf(gv)}) ||
-			slices.ContainsFunc(patterns, func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) })
+			slices.ContainsFunc(patterns, func(pattern component.TypePattern) bool {
+				return pattern.MatchesGroup(gv.Group)
+			})
 	}
+
 	ctx, done := g.acquire(ctx)
 	defer done()
 	catalog := g.access.ProviderCluster().Catalog
 	types, err := catalog.DeletableTypes(ctx, selected)
-	mayHaveStoppedAPI := g.begun || g.resumed
+	mayHaveStoppedAPI := g.deletionBegun || g.resumed
 	if mayHaveStoppedAPI && cluster.IsUndiscovered(err) {
-		types, err = catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool { return selected(gv) && g.deleted[apiServiceOf(gv)] == nil })
+		// The component may already have deleted the pods behind its own APIService, which then never answers again.
+		types, err = catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool {
+			return selected(gv) && g.deleted[apiServiceOf(gv)] == nil
+		})
 	}
 	if err != nil {
-		return nil, g.unchecked(question, err)
+		return nil, g.explainReadError(question, err)
 	}
 	return types, nil
 }
@@ -111,6 +130,7 @@ func (g Safeguard) typesOf(ctx context.Context, root cascadeRoot, discovered []o
 	if root.is(crd.Kind) {
 		return g.definedBy(ctx, root)
 	}
+
 	return slices.DeleteFunc(slices.Clone(discovered), func(served object.Type) bool {
 		switch {
 		case root.isNamespace():
@@ -128,13 +148,16 @@ func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Ty
 	ctx, done := g.acquire(ctx)
 	defer done()
 	s := g.access
+
 	if root.stays {
 		// Its owner does not matter, so the download of its schemas can be saved.
 		name := schema.ParseGroupResource(root.id.Name)
-		if served, err := s.ProviderCluster().Catalog.TypeOf(ctx, name); err == nil && served.Resource.GroupResource() == name {
+		if served, err := s.ProviderCluster().Catalog.TypeOf(ctx, name); err == nil &&
+			served.Resource.GroupResource() == name {
 			return []object.Type{served}, nil
 		}
 	}
+
 	crdType, err := s.ProviderCluster().Catalog.AnyTypeFor(ctx, crd.Kind.WithVersion("v1"))
 	if err != nil {
 		return nil, s.ConnectionError(err)
@@ -144,14 +167,20 @@ func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Ty
 		return nil, err
 	}
 	if !root.stays {
+		// A CRD that has lost the component's ownership label is not deleted, so its instances are safe.
 		if own, err := record.Owns(ctx, s, g.owner, g.deleted[root.id], liveCRD); err != nil || !own {
 			return nil, err
 		}
 	}
+
 	kind := crd.DefinedKind(liveCRD).WithVersion(crd.ReadVersion(liveCRD))
 	served, ok := crd.DefinedTypes([]object.Manifest{{Object: liveCRD}})[kind]
 	if !ok {
-		return nil, g.unknown(root.String()+" has custom resources", errors.New("it serves no version"), "Serve one of its versions again.")
+		return nil, g.cannotCheck(
+			root.String()+" has custom resources",
+			errors.New("it serves no version"),
+			"Serve one of its versions again.",
+		)
 	}
 	return []object.Type{served}, nil
 }

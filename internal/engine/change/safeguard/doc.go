@@ -2,12 +2,15 @@
 // Begin with [Safeguard]. survey.go reads the objects, and [rule.judge] decides for plans and applies alike.
 //
 // Deleting a Namespace, a CRD or an APIService cascades to other objects, so these are called cascade roots.
+// The objects that a root would take along are its occupants. Those of a type are also called its instances.
 // rule.go says what a root may take along, and terminating.go whether a refusal waits for finalizers.
 //
 // # When the checks run
 //
+// An apply checks before its first deletion. The last check follows right before the deletion of each root.
+//
 // If a deleted object has a controller's finalizer, what only controllers have written blocks a Namespace
-// only at the last check, right before its deletion. A PVC always blocks at once.
+// only at the last check. A PVC always blocks at once.
 //
 // A check that would refuse first waits for the terminating custom resources among the objects that it has read.
 //

@@ -58,48 +58,64 @@ func (i Impact) NamedLosses() (all loss.NamedLosses) {
 
 // Preview is [Safeguard.Check] for a plan. It returns the obstacles of Namespaces and CRDs instead of an error,
 // because the run may remove them first. The run cannot remove objects that the component orphans or still has.
-func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (Impact, error) {
-	if g.off {
+func (g Safeguard) Preview(
+	ctx context.Context, removals []*record.Removal, changes []*decide.Change,
+) (Impact, error) {
+	if g.skipSafeguards {
 		return Impact{}, g.checkOrphans(ctx, removals)
 	}
+
 	results, err := g.survey(ctx, deletedRoots(removals), nil)
 	if err != nil {
 		return Impact{}, err
 	}
-	own := orphansByRoot(removals)
+
+	// Collect the objects of the component that stay in each root: those that it orphans, and those still rendered.
+	ownByRoot := orphansByRoot(removals)
 	crds := record.CRDsAmong(removals)
 	for _, change := range changes {
 		for _, in := range crds.CascadeRootsOf(change.ID) {
 			if !change.IsOwnedByOthers() {
-				own[in] = append(own[in], change.Key)
+				ownByRoot[in] = append(ownByRoot[in], change.Key)
 			}
 		}
 	}
+
 	refusesPlan := func(scan scanResult) bool {
-		blocked, hasOwnObjects := len(scan.with[blocks]) > 0, len(own[scan.id]) > 0
+		blocked, hasOwnObjects := len(scan.byOutcome[blocks]) > 0, len(ownByRoot[scan.id]) > 0
 		return blocked && (hasOwnObjects || scan.isAPIService())
 	}
 	if slices.ContainsFunc(results, refusesPlan) {
 		return Impact{}, g.refuse(ctx, results)
 	}
-	// Recreations and purges have their own checks, which report obstacles and errors.
-	g.bestEffort, g.last = true, true
-	emptied, _ := g.survey(ctx, rootsAmong(changes, func(c *decide.Change) bool { return isRecreated(c) || c.Policies.PurgeOrder != nil }), nil)
+
+	// A Namespace or CRD that is recreated or purged loses its content, too, so the plan must list that. But
+	// recreations and purges have their own checks, which report obstacles and errors.
+	g.bestEffort, g.isLastCheck = true, true
+	emptied, _ := g.survey(ctx, rootsAmong(changes, func(c *decide.Change) bool {
+		return isRecreated(c) || c.Policies.PurgeOrder != nil
+	}), nil)
 	for _, scan := range emptied {
-		delete(scan.with, blocks)
+		delete(scan.byOutcome, blocks)
 	}
-	return Impact{Content: contentOf(append(results, emptied...)), WithoutOperator: g.withoutOperator(ctx, removals, changes)}, nil
+
+	return Impact{
+		Content:         contentOf(append(results, emptied...)),
+		WithoutOperator: g.withoutOperator(ctx, removals, changes),
+	}, nil
 }
 
 // PreviewDeletion is [Safeguard.CheckDestroy] for a plan, as far as the cluster answers. It never fails: the deletion
 // checks again, reports the errors, and refuses what the plan could not name.
 func (g Safeguard) PreviewDeletion(ctx context.Context, removals []*record.Removal) Impact {
-	if g.off || g.access.Cluster == nil {
+	if g.skipSafeguards || g.access.Cluster == nil {
 		return Impact{}
 	}
+
 	g.bestEffort = true
 	g.AddRemovals(removals)
 	results, _ := g.survey(ctx, slices.DeleteFunc(deletedRoots(removals), cascadeRoot.isAPIService), nil)
+
 	all := contentOf(results)
 	for _, scan := range results {
 		content := all[scan.id]
@@ -119,16 +135,21 @@ func likeliestFirst(kinds []schema.GroupKind) []string {
 			others = append(others, object.ShortKind(kind))
 		}
 	}
+
 	slices.Sort(likely)
 	slices.Sort(others)
 	return append(likely, others...)
 }
 
+// contentOf turns the results of a survey into what a plan says about each root.
 func contentOf(results []scanResult) map[object.ID]Content {
 	all := map[object.ID]Content{}
 	for _, scan := range results {
-		content := Content{Obstacles: scan.names(scan.with[blocks]), Deferred: scan.names(scan.with[deferred])}
-		for _, o := range scan.with[namedLoss] {
+		content := Content{
+			Obstacles: scan.names(scan.byOutcome[blocks]),
+			Deferred:  scan.names(scan.byOutcome[deferred]),
+		}
+		for _, o := range scan.byOutcome[namedLoss] {
 			cascaded := CascadedObject{Data: loss.Data{ID: o.id}, Name: scan.nameOf(o), Writers: o.writers}
 			if o.id.GroupKind() == object.PVCKind {
 				cascaded.UID = o.UID

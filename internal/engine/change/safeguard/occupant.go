@@ -18,7 +18,7 @@ import (
 type occupant struct {
 	metav1.ObjectMeta
 	id object.ID
-	// own means that the component deletes the object itself.
+	// own means that the component deletes the object itself. For a warning, another component of the run counts, too.
 	own bool
 	// approved means that the plan has named the object.
 	approved bool
@@ -27,28 +27,37 @@ type occupant struct {
 	deployed bool
 	// writers are the field managers, except those of subresources.
 	writers []string
-	// ofControllers means that no known tool or client has written the object. That a controller has is a guess.
-	ofControllers bool
+	// onlyControllersWrote means that no known tool or client has written the object. That a controller has is a guess.
+	onlyControllersWrote bool
 	// byProduct is nil unless a known operator has created the object by itself.
 	byProduct *operators.ByProduct
-	// ownsUnnamedPVC is only read for instances that follow a deleted object. A Namespace shows its PVCs.
+	// ownsUnnamedPVC means that the object owns a PVC whose loss the plan has not announced. It is only read for
+	// instances that their type would take along. In a Namespace, the PVCs are occupants themselves.
 	ownsUnnamedPVC bool
 }
 
 // occupantOf collects the facts about an object. It sends a request only for ownership labels that may be
 // a controller's copy.
-func (g Safeguard) occupantOf(ctx context.Context, kind schema.GroupKind, meta metav1.ObjectMeta) (o *occupant, err error) {
-	o = &occupant{ObjectMeta: meta, id: object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: meta.Namespace, Name: meta.Name}}
-	o.approved, o.own = cluster.IsNamedLoss(ctx, o.id, o.UID), g.ofRun.Has(o.id)
+func (g Safeguard) occupantOf(
+	ctx context.Context, kind schema.GroupKind, meta metav1.ObjectMeta,
+) (o *occupant, err error) {
+	o = &occupant{
+		ObjectMeta: meta,
+		id:         object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: meta.Namespace, Name: meta.Name},
+	}
+	o.approved, o.own = cluster.IsNamedLoss(ctx, o.id, o.UID), g.deletedByPeers.Has(o.id)
 	if item := g.deleted[o.id]; item != nil {
+		// The name is not enough: the component does not delete an object that has got another owner.
 		o.own, err = record.Owns(ctx, g.access, g.owner, item, o)
 		if o.own || err != nil {
 			return o, err
 		}
 	}
+
 	o.deployed, err = g.isDeployed(ctx, o)
 	known, mayBeByProduct := operators.ByProductOf(o.id)
-	var others []string
+
+	var nonControllers []string
 	for _, entry := range o.ManagedFields {
 		if entry.Subresource != "" {
 			continue
@@ -56,12 +65,15 @@ func (g Safeguard) occupantOf(ctx context.Context, kind schema.GroupKind, meta m
 		o.writers = append(o.writers, entry.Manager)
 		// A patch does not make an object that of a component.
 		if _, isPatch := component.PatchOwner(entry.Manager); !isPatch && !g.access.Managers().IsController(entry) {
-			others = append(others, entry.Manager)
+			nonControllers = append(nonControllers, entry.Manager)
 		}
 	}
 	o.writers = slices.Compact(slices.Sorted(slices.Values(o.writers)))
-	o.ofControllers = !o.deployed && len(o.writers) > 0 && len(others) == 0
-	edited := slices.ContainsFunc(others, func(manager string) bool { return manager != known.Manager })
+	// Without field managers, nothing shows who has written the object, so it is not taken for a controller's.
+	o.onlyControllersWrote = !o.deployed && len(o.writers) > 0 && len(nonControllers) == 0
+
+	// A by-product that somebody has edited, say with kubectl, is an object like any other.
+	edited := slices.ContainsFunc(nonControllers, func(manager string) bool { return manager != known.Manager })
 	ofOperator := slices.Contains(o.writers, known.Manager) && !edited
 	if mayBeByProduct && ofOperator && !o.deployed {
 		o.byProduct = &known
@@ -69,6 +81,8 @@ func (g Safeguard) occupantOf(ctx context.Context, kind schema.GroupKind, meta m
 	return o, err
 }
 
+// isDeployed reports whether labels show that an object belongs to a component, or is the record of a component or
+// of a Helm release.
 func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
 	switch {
 	case record.HasLabels(o.Labels), o.Labels["owner"] == "helm":
@@ -80,11 +94,13 @@ func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
 		// a request each.
 		return !record.IsOwnerLabelSetByController(g.access, o), nil
 	}
+
 	copied, err := record.HasCopiedOwnerLabels(ctx, g.access, o.id, o)
 	return !copied, err
 }
 
 // allOwners reports whether an object has owner references, and a condition holds for all of them.
 func (o *occupant) allOwners(holds func(metav1.OwnerReference) bool) bool {
-	return len(o.OwnerReferences) > 0 && !slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return !holds(ref) })
+	return len(o.OwnerReferences) > 0 &&
+		!slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return !holds(ref) })
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // checkOrphans refuses to delete a type or Namespace with an object that the component orphans.
-// This check cannot be turned off.
+// It is the only check that remains with skip_safeguards.
 func (g Safeguard) checkOrphans(ctx context.Context, removals []*record.Removal) error {
 	var existing []*record.Removal
 	for _, removal := range removals {
@@ -21,6 +21,7 @@ func (g Safeguard) checkOrphans(ctx context.Context, removals []*record.Removal)
 				return err
 			}
 			if live == nil {
+				// Somebody has deleted the object, so there is nothing to keep.
 				continue
 			}
 		}
@@ -36,7 +37,11 @@ func endangeredOrphans(removals []*record.Removal) []string {
 	var lines []string
 	for _, removal := range removals {
 		if !removal.Orphan {
-			lines = append(lines, inUseLine(removal.Item.ID.String(), noun{"object to keep", "objects to keep"}, orphans[removal.Item.ID])...)
+			lines = append(lines, inUseLine(
+				removal.Item.ID.String(),
+				noun{"object to keep", "objects to keep"},
+				orphans[removal.Item.ID],
+			)...)
 		}
 	}
 	return lines
@@ -47,6 +52,7 @@ func orphansByRoot(removals []*record.Removal) map[object.ID][]string {
 	orphans := map[object.ID][]string{}
 	crds := record.CRDsAmong(removals)
 	for _, removal := range removals {
+		// An object that is only patched or awaited is not the component's to keep. A finished Job may be gone.
 		if removal.Orphan && !removal.Item.OwnedByOthers && !removal.Item.MayBeAbsent() {
 			for _, root := range crds.CascadeRootsOf(removal.Item.ID) {
 				orphans[root] = append(orphans[root], removal.Item.Key)
@@ -68,6 +74,7 @@ func OrphansBlockDestroyWarning(component, prefix string, removals []*record.Rem
 }
 
 func keepAdvice(prefix string) string {
-	return "To keep the namespace or CRD with its objects, annotate it with " + prefix + "/delete-policy: orphan, and apply. " +
+	return "To keep the namespace or CRD with its objects, annotate it with " +
+		prefix + "/delete-policy: orphan, and apply. " +
 		"Otherwise, delete these objects first, or move their data."
 }

@@ -10,7 +10,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// fate is what becomes of an object even if its type and Namespace stay. A child has the lowest fate of its owners.
+// fate is what becomes of an object even if its type and Namespace stay. Kubernetes deletes a child only when all
+// its owners are gone. So it has the lowest fate of its owners, and the order of the constants matters.
 type fate int
 
 const (
@@ -26,13 +27,16 @@ const (
 
 // ownerGraph follows owner references through the objects that one check has read.
 type ownerGraph struct {
+	// isDeleted reports whether the component deletes the object with an ID.
 	isDeleted func(object.ID) bool
 	// following are the objects that leave with one that the component deletes, also from earlier checks. The
 	// last check of a CRD reads only its own instances, and not their owners.
 	following *session.Map[types.UID, bool]
-	listed    sets.Set[scope]
-	objects   map[object.ID]*occupant
-	fates     map[*occupant]fate
+	// listed are the scopes whose objects are all known. An owner that is missing from one no longer exists.
+	listed  sets.Set[scope]
+	objects map[object.ID]*occupant
+	// fates caches the results of [ownerGraph.fateOf].
+	fates map[*occupant]fate
 }
 
 // scope is what one request has listed. The namespace is empty for all.
@@ -43,8 +47,11 @@ type scope struct {
 
 func (g Safeguard) newOwnerGraph() *ownerGraph {
 	return &ownerGraph{
-		isDeleted: func(id object.ID) bool { return g.deleted[id] != nil || g.ofRun.Has(id) },
-		following: g.following, listed: sets.New[scope](), objects: map[object.ID]*occupant{}, fates: map[*occupant]fate{},
+		isDeleted: func(id object.ID) bool { return g.deleted[id] != nil || g.deletedByPeers.Has(id) },
+		following: g.following,
+		listed:    sets.New[scope](),
+		objects:   map[object.ID]*occupant{},
+		fates:     map[*occupant]fate{},
 	}
 }
 
@@ -67,11 +74,15 @@ func (graph *ownerGraph) fateOf(o *occupant) fate {
 	return graph.fates[o]
 }
 
+// trace works out the fate of an object, which [ownerGraph.fateOf] caches.
 func (graph *ownerGraph) trace(o *occupant) fate {
 	inherited := garbage
 	for _, ref := range o.OwnerReferences {
 		inherited = min(inherited, graph.fateOfOwner(o, ref))
 	}
+
+	// The owners precede the object's own deletion timestamp. So a child of a deleted object still counts as
+	// following it once it is terminating.
 	switch {
 	case o.own:
 		return follows
@@ -80,13 +91,16 @@ func (graph *ownerGraph) trace(o *occupant) fate {
 	case o.DeletionTimestamp != nil:
 		return terminates
 	case o.byProduct != nil && o.byProduct.Sources != nil:
+		// Without an owner reference, a Flux HelmChart is still deleted with its HelmRelease.
 		return graph.fateOfSources(o.byProduct.Sources(o.Name))
 	}
 	return stays
 }
 
+// fateOfOwner returns the fate that one owner passes on to a child.
 func (graph *ownerGraph) fateOfOwner(child *occupant, ref metav1.OwnerReference) fate {
 	kind := kindOf(ref)
+	// A reference has no namespace. The owner is in that of the child, or is cluster-scoped.
 	for _, namespace := range []string{child.Namespace, ""} {
 		id := object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: namespace, Name: ref.Name}
 		if owner := graph.objects[id]; owner != nil && owner.UID == ref.UID {
@@ -96,9 +110,13 @@ func (graph *ownerGraph) fateOfOwner(child *occupant, ref metav1.OwnerReference)
 			return follows
 		}
 	}
+
 	if graph.listed.HasAny(scope{kind, child.Namespace}, scope{kind, ""}) {
+		// The list of the owner's kind lacks it, or has another object with its name.
 		return garbage
 	}
+
+	// This check has not read the owner, but an earlier one may have.
 	if _, known := graph.following.Load(ref.UID); known {
 		return follows
 	}

@@ -20,25 +20,32 @@ func (g Safeguard) refuse(ctx context.Context, results []scanResult) error {
 		if scan.isNamespace() {
 			what = noun{"object in it", "objects in it"}
 		}
-		blocked = append(blocked, inUseLine(scan.String(), what, scan.names(scan.with[blocks]))...)
+		blocked = append(blocked, inUseLine(scan.String(), what, scan.names(scan.byOutcome[blocks]))...)
 		unnamed = append(unnamed, inUseLine(scan.String(), what, scan.names(g.unapproved(ctx, scan)))...)
 	}
+
+	// Objects that block come first, because a new plan would not help against them.
 	if len(blocked) > 0 || len(unnamed) == 0 {
 		return g.refusal(blocked)
 	}
-	return fault.ComponentErrorf(g.title, " The deletion would also delete these objects, which the plan has not named:\n%s\n"+
-		" They are newer than the plan, or the plan could not list them. Plan again to review them. %s %s",
-		strings.Join(unnamed, "\n"), g.progress(), skipAdvice)
+	return fault.ComponentErrorf(g.title,
+		" The deletion would also delete these objects, which the plan has not named:\n%s\n"+
+			" They are newer than the plan, or the plan could not list them. Plan again to review them. %s %s",
+		strings.Join(unnamed, "\n"), g.progressNote(), skipAdvice)
 }
 
-// unapproved returns the objects that the approved plan should have named, and has not. Terraform passes that plan
-// only to the deletion of a whole component. A controller may restore an object whose deletion the plan shows.
-// A Namespace or a CRD that the plan has not named stays, so it takes nothing along.
+// unapproved returns the objects that the approved plan should have named, and has not.
 func (g Safeguard) unapproved(ctx context.Context, scan scanResult) []*occupant {
-	if !g.whole || scan.stays || !cluster.IsNamedLoss(ctx, scan.id, "") {
+	// Terraform passes the approved plan only to the deletion of a whole component. A Namespace or a CRD that the
+	// plan has not named stays, so it takes nothing along.
+	if !g.wholeComponent || scan.stays || !cluster.IsNamedLoss(ctx, scan.id, "") {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(scan.with[namedLoss]), func(o *occupant) bool { return o.approved || g.deleted[o.id] != nil })
+
+	// A controller may restore an object that the component has deleted. The plan has shown that deletion.
+	return slices.DeleteFunc(slices.Clone(scan.byOutcome[namedLoss]), func(o *occupant) bool {
+		return o.approved || g.deleted[o.id] != nil
+	})
 }
 
 // noun is a word in singular and plural.
@@ -49,8 +56,11 @@ func inUseLine(root string, what noun, foreign []string) []string {
 	if len(foreign) == 0 {
 		return nil
 	}
+
 	slices.Sort(foreign)
-	return []string{fmt.Sprintf("   %s    %s: %s", root, phrase.Counted(len(foreign), what.one, what.many), phrase.Listed(foreign))}
+	return []string{
+		fmt.Sprintf("   %s    %s: %s", root, phrase.Counted(len(foreign), what.one, what.many), phrase.Listed(foreign)),
+	}
 }
 
 // refusal returns the error about findings, or nil if there are none.
@@ -58,50 +68,57 @@ func (g Safeguard) refusal(findings []string) error {
 	if len(findings) == 0 {
 		return nil
 	}
+
 	advice := keepAdvice(g.access.Options.AnnotationPrefix)
-	if !g.off {
-		advice += " To also delete objects that the component does not manage, apply skip_safeguards = true first. " + skipOnce
+	if !g.skipSafeguards {
+		advice += " To also delete objects that the component does not manage, apply skip_safeguards = true first. " +
+			skipOnce
 	}
 	return &fault.ComponentError{
 		Title: g.title,
-		Err: errors.New(" " + phrase.Counted(len(findings), "CRD, APIService or namespace is", "CRDs, APIServices or namespaces are") +
+		Err: errors.New(" " +
+			phrase.Counted(len(findings), "CRD, APIService or namespace is", "CRDs, APIServices or namespaces are") +
 			" still in use. The deletion would also delete these objects:\n" +
-			strings.Join(findings, "\n") + "\n " + advice + " " + g.progress()),
+			strings.Join(findings, "\n") + "\n " + advice + " " + g.progressNote()),
 	}
 }
 
-// progress says what has happened before a refusal.
-func (g Safeguard) progress() string {
-	if g.begun {
+// progressNote says what has happened before a refusal.
+func (g Safeguard) progressNote() string {
+	if g.deletionBegun {
 		return "Other objects of the component may already be deleted."
 	}
 	return "Nothing was deleted."
 }
 
-// unchecked returns the error about a check that was not possible, because objects could not be
+// explainReadError returns the error about a check that was not possible, because objects could not be
 // listed.
-func (g Safeguard) unchecked(question string, err error) error {
+func (g Safeguard) explainReadError(question string, err error) error {
 	_, advised := errors.AsType[*cluster.UnreadableOwnersError](err)
 	switch reason := cluster.ReasonOf(err); {
 	case reason == cluster.Forbidden:
 		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s",
-			question, err, g.progress(), skipAdvice)
-	case reason == cluster.Unreachable, reason == cluster.Unauthorized, cluster.IsConversionFailure(err), errors.Is(err, context.Canceled),
+			question, err, g.progressNote(), skipAdvice)
+	case reason == cluster.Unreachable, reason == cluster.Unauthorized,
+		cluster.IsConversionFailure(err),
+		errors.Is(err, context.Canceled),
 		errors.Is(err, context.DeadlineExceeded), advised:
+		// These are reported as anywhere else, without the advice to skip the safeguards.
 		return g.access.ConnectionError(err)
 	case cluster.IsUndiscovered(err):
-		return g.unknown(question, err, "Repair that API server, or delete its APIService.")
+		return g.cannotCheck(question, err, "Repair that API server, or delete its APIService.")
 	}
-	return g.unknown(question, err, "Run the same command again when the API server can list the objects.")
+	return g.cannotCheck(question, err, "Run the same command again when the API server can list the objects.")
 }
 
-// unknown returns the refusal of a deletion for which the cluster does not say what else it would delete.
-func (g Safeguard) unknown(question string, cause error, advice string) error {
+// cannotCheck returns the refusal of a deletion for which the cluster does not say what else it would delete.
+func (g Safeguard) cannotCheck(question string, cause error, advice string) error {
 	return fault.ComponentErrorf(g.title, "The provider cannot check whether %s: %w. %s %s %s",
-		question, cause, g.progress(), advice, skipAdvice)
+		question, cause, g.progressNote(), advice, skipAdvice)
 }
 
-const skipAdvice = "To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting. " + skipOnce
+const skipAdvice = "To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting. " +
+	skipOnce
 
 // skipOnce keeps the user from turning off the safeguards of all later deletions.
 const skipOnce = "If the component stays, remove the setting afterwards."

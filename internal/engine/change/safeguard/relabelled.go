@@ -19,9 +19,17 @@ import (
 // Relabelled returns warnings about objects that leave the component, but do not have the label
 // of their owner. The provider does not delete them. live are the objects that have the label.
 func Relabelled(
-	ctx context.Context, s *session.Access, owner component.Owner, name string, removals []*record.Removal, live observe.LiveObjects,
+	ctx context.Context,
+	s *session.Access,
+	owner component.Owner,
+	name string,
+	removals []*record.Removal,
+	live observe.LiveObjects,
 ) (warnings []fault.Warning, _ error) {
-	found, err := parallel.Map(ctx, s.Options.Workers, removals, func(ctx context.Context, removal *record.Removal) (*unstructured.Unstructured, error) {
+	// Read by name what should be deleted, but was not found by its label. It is either gone or relabelled.
+	found, err := parallel.Map(ctx, s.Options.Workers, removals, func(
+		ctx context.Context, removal *record.Removal,
+	) (*unstructured.Unstructured, error) {
 		if removal.Orphan || removal.Item.MayBeAbsent() || live[removal.Item.ID] != nil {
 			return nil, nil
 		}
@@ -30,6 +38,7 @@ func Relabelled(
 	if err != nil {
 		return nil, err
 	}
+
 	var relabelled, restored []string
 	for i, obj := range found {
 		if obj == nil {
@@ -37,27 +46,34 @@ func Relabelled(
 		}
 		switch has := s.OwnerLabels().OwnerOf(obj); {
 		case has.Hash == owner.Hash:
+			// It has the label after all, so there is nothing to warn about.
 		case isInOtherCluster(has, owner):
+			// A backup tool has restored it from another cluster, for example.
 			restored = append(restored, " "+removals[i].Item.ID.String())
 		default:
 			relabelled = append(relabelled, fmt.Sprintf(" %s   %s", removals[i].Item.ID, has.Describe()))
 		}
 	}
+
 	if len(relabelled) > 0 {
 		slices.Sort(relabelled)
 		warnings = append(warnings, fault.Warning{
-			Title: fmt.Sprintf("%s to component %s", phrase.Counted(len(relabelled), "object no longer belongs", "objects no longer belong"), name),
-			Lines: append(relabelled, " These objects have lost the component's ownership label. The provider does not delete them, and no "+
-				"longer manages them."),
+			Title: fmt.Sprintf("%s to component %s",
+				phrase.Counted(len(relabelled), "object no longer belongs", "objects no longer belong"), name),
+			Lines: append(relabelled,
+				" These objects have lost the component's ownership label. The provider does not delete them, and no "+
+					"longer manages them."),
 		})
 	}
+
 	if count := len(restored); count > 0 {
 		slices.Sort(restored)
 		warnings = append(warnings, fault.Warning{
 			Title: fmt.Sprintf("%s of component %s %s from another cluster",
 				phrase.Counted(count, "object", "objects"), name, phrase.Plural(count, "comes", "come")),
-			Lines: append(restored, " These objects leave the component, but have the ownership label of another cluster, as after a restore. "+
-				"So they stay, and their pods keep running. Delete them yourself if you no longer need them."),
+			Lines: append(restored,
+				" These objects leave the component, but have the ownership label of another cluster, as after a restore. "+
+					"So they stay, and their pods keep running. Delete them yourself if you no longer need them."),
 		})
 	}
 	return warnings, nil

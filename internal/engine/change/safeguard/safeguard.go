@@ -23,35 +23,43 @@ import (
 // Safeguard refuses to delete a type or a Namespace if that would also delete objects of others, or
 // objects that the component orphans (rules-deletion.md, "Safeguards"). The context of a check has the named losses,
 // which are the objects whose deletion the plan has announced.
+//
+// Its methods have value receivers, so a mode that one of them sets lasts only for that check. The copies share
+// their maps, such as the one that [Safeguard.AddRemovals] fills.
 type Safeguard struct {
 	access *session.Access
 	peers  *session.Peers
 	owner  component.Owner
 	// title is the title of the error.
 	title string
+
 	// deleted are the objects that the component deletes. All other objects in a type or Namespace
 	// are foreign, even if they look like those of the component.
 	deleted map[object.ID]*record.Item
-	// ofRun are objects that other components delete. Only a warning may rely on that.
-	ofRun sets.Set[object.ID]
+	// deletedByPeers are objects that other components of the run delete. Only a warning may rely on that.
+	deletedByPeers sets.Set[object.ID]
 	// following keeps [ownerGraph.following] from one check to the next.
 	following *session.Map[types.UID, bool]
-	// requests has an entry for each running request of all checks.
+	// requests limits the concurrent requests of all checks. It has an entry for each running one.
 	requests chan struct{}
-	// types are the additional managed types, which are deleted with the component.
-	types []component.TypePattern
-	// off reports whether the user has set skip_safeguards.
-	off bool
-	// whole is true for the deletion of a component, and false for a prune.
-	whole bool
-	// begun reports whether objects of the component may already be deleted.
-	begun bool
-	// last reports whether no further check precedes the deletion.
-	last bool
+	// managedTypes are the kinds from additional_managed_types, whose operator the component has. Their instances
+	// block its deletion. A prune has none.
+	managedTypes []component.TypePattern
+
+	// skipSafeguards reports whether the user has set skip_safeguards.
+	skipSafeguards bool
+	// wholeComponent is true for the deletion of a component, and false for a prune.
+	wholeComponent bool
+	// deletionBegun reports whether this run may already have deleted objects of the component.
+	deletionBegun bool
+	// isLastCheck reports whether no further check precedes the deletion, so that no decision can be put off.
+	isLastCheck bool
 	// resumed reports whether an earlier run has begun the deletion.
 	resumed bool
-	// bestEffort gives up on a request that gets no answer soon, because it only serves a warning.
+	// bestEffort means that a survey only serves the warnings of a plan. It gives up on a slow request, and can
+	// leave out kinds; see [Safeguard.toleratesReadError].
 	bestEffort bool
+
 	// sink gets the progress of a check that waits. It waits for timeout, or until deadline if that is set.
 	sink     progress.Sink
 	timeout  time.Duration
@@ -59,27 +67,38 @@ type Safeguard struct {
 }
 
 // NewSafeguard returns the checks for objects that leave their component during an apply.
-func NewSafeguard(s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, removals []*record.Removal) Safeguard {
+func NewSafeguard(
+	s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, removals []*record.Removal,
+) Safeguard {
 	g := Safeguard{
-		access: s, peers: peers, owner: owner, off: c.SkipSafeguards, title: fmt.Sprintf("Objects of component %s cannot be removed yet", c),
-		deleted: map[object.ID]*record.Item{}, following: &session.Map[types.UID, bool]{}, requests: make(chan struct{}, s.Options.Workers),
-		sink: s.Sink(c.Identity()), timeout: c.ReadyTimeout,
+		access:         s,
+		peers:          peers,
+		owner:          owner,
+		skipSafeguards: c.SkipSafeguards,
+		title:          fmt.Sprintf("Objects of component %s cannot be removed yet", c),
+		deleted:        map[object.ID]*record.Item{},
+		following:      &session.Map[types.UID, bool]{},
+		requests:       make(chan struct{}, s.Options.Workers),
+		sink:           s.Sink(c.Identity()),
+		timeout:        c.ReadyTimeout,
 	}
 	g.AddRemovals(removals)
 	return g
 }
 
 // NewDeletionSafeguard returns the checks for a destroy or a replacement, which deletes all objects.
-func NewDeletionSafeguard(s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, rec *record.Record) Safeguard {
+func NewDeletionSafeguard(
+	s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, rec *record.Record,
+) Safeguard {
 	g := NewSafeguard(s, peers, owner, c, nil)
-	g.title, g.whole = fmt.Sprintf("Component %s cannot be deleted yet", c), true
-	g.types, g.resumed = component.ParseTypePatterns(rec.ManagedTypes), rec.Phase == record.Deleting
+	g.title, g.wholeComponent = fmt.Sprintf("Component %s cannot be deleted yet", c), true
+	g.managedTypes, g.resumed = component.ParseTypePatterns(rec.ManagedTypes), rec.Phase == record.Deleting
 	return g
 }
 
 // ForLastCheck returns the safeguard for the check right before the deletion of a type or Namespace.
 func (g Safeguard) ForLastCheck() Safeguard {
-	g.begun, g.last = true, true
+	g.deletionBegun, g.isLastCheck = true, true
 	return g
 }
 
@@ -108,28 +127,31 @@ func (g Safeguard) StaysInCluster(removal *record.Removal) bool {
 // deletion, and again right before the deletion of a type or Namespace. Before it refuses, it waits for
 // custom resources that are terminating. So a plan calls [Safeguard.Preview] instead.
 func (g Safeguard) Check(ctx context.Context, removals []*record.Removal) error {
-	if g.off {
+	if g.skipSafeguards {
 		return g.checkOrphans(ctx, removals)
 	}
-	return g.refuseSettled(ctx, func() ([]scanResult, error) { return g.survey(ctx, deletedRoots(removals), nil) })
+	return g.refuseOnceSettled(ctx, func() ([]scanResult, error) { return g.survey(ctx, deletedRoots(removals), nil) })
 }
 
-// CheckDestroy is [Safeguard.Check] for the deletion of a whole component, which also deletes the
-// instances of its additional managed types.
+// CheckDestroy is [Safeguard.Check] for the deletion of a whole component. The instances of its additional
+// managed types block that, too, because they would lose their operator.
 func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal) error {
-	if g.off {
+	if g.skipSafeguards {
 		return g.checkOrphans(ctx, removals)
 	}
-	// A custom resource that stays for its data is no reason to keep its operator: its successor takes it over.
-	handing := g
-	handing.deleted, handing.following = maps.Clone(g.deleted), &session.Map[types.UID, bool]{}
+
+	// A custom resource can stay for its data, as in a replacement, and the next component takes it over. That is no
+	// reason to keep its operator, so it counts as deleted for the managed types. It still blocks its Namespace or CRD.
+	forManagedTypes := g
+	forManagedTypes.deleted, forManagedTypes.following = maps.Clone(g.deleted), &session.Map[types.UID, bool]{}
 	for _, removal := range removals {
 		if removal.KeepsData {
-			handing.deleted[removal.Item.ID] = &removal.Item
+			forManagedTypes.deleted[removal.Item.ID] = &removal.Item
 		}
 	}
-	return g.refuseSettled(ctx, func() ([]scanResult, error) {
-		managed, err := handing.survey(ctx, nil, g.types)
+
+	return g.refuseOnceSettled(ctx, func() ([]scanResult, error) {
+		managed, err := forManagedTypes.survey(ctx, nil, g.managedTypes)
 		if err != nil {
 			return nil, err
 		}
@@ -141,23 +163,27 @@ func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal)
 // CheckRecreated is [Safeguard.Check] for objects that are deleted and recreated. A type or a
 // Namespace loses its content that way, too. A recreation waits for nothing, so it puts off no decision.
 func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change) error {
-	if g.off {
+	if g.skipSafeguards {
 		return nil
 	}
-	g.last = true
+
+	g.isLastCheck = true
 	results, err := g.survey(ctx, rootsAmong(changes, isRecreated), nil)
 	if err != nil {
 		return err
 	}
+
+	// Nothing would wait for a terminating custom resource, so it blocks.
 	for _, scan := range results {
-		scan.with[blocks] = append(scan.with[blocks], scan.with[awaited]...)
+		scan.byOutcome[blocks] = append(scan.byOutcome[blocks], scan.byOutcome[awaited]...)
 	}
 	return g.refuse(ctx, results)
 }
 
 func isRecreated(change *decide.Change) bool { return change.Action == decide.Recreate }
 
-// rootsAmong returns the existing Namespaces, CRDs and APIServices among the changes for which a condition holds.
+// rootsAmong returns the Namespaces, CRDs and APIServices among the changes for which a condition holds. It leaves
+// out those that do not exist, or that are terminating already.
 func rootsAmong(changes []*decide.Change, holds func(*decide.Change) bool) []cascadeRoot {
 	var removals []*record.Removal
 	for _, change := range changes {
@@ -173,20 +199,25 @@ func rootsAmong(changes []*decide.Change, holds func(*decide.Change) bool) []cas
 // operator until they are gone. Once none remains, it refuses those that block by now, such as the children that
 // a finalizer has orphaned.
 func (g Safeguard) TerminatingInstances(ctx context.Context, removals []*record.Removal) (Terminating, error) {
-	if g.off {
+	if g.skipSafeguards {
 		return nil, nil
 	}
-	removals = slices.DeleteFunc(slices.Clone(removals), func(r *record.Removal) bool { return !object.BringsTypes(r.Item.ID) })
-	results, err := g.survey(ctx, deletedRoots(removals), g.types)
+
+	removals = slices.DeleteFunc(slices.Clone(removals), func(r *record.Removal) bool {
+		return !object.BringsTypes(r.Item.ID)
+	})
+	results, err := g.survey(ctx, deletedRoots(removals), g.managedTypes)
 	found := Terminating{}
 	for _, scan := range results {
-		for _, o := range scan.with[awaited] {
+		for _, o := range scan.byOutcome[awaited] {
 			found[o.id] = metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}
 		}
 	}
-	isBlocked := func(scan scanResult) bool { return !scan.stays && len(scan.with[blocks]) > 0 }
+
+	isBlocked := func(scan scanResult) bool { return !scan.stays && len(scan.byOutcome[blocks]) > 0 }
 	if err == nil && len(found) == 0 && slices.ContainsFunc(results, isBlocked) {
-		// The lists are not simultaneous, so a by-product may only seem to have outlived its source.
+		// Check reads again before it refuses. The lists are not simultaneous, so a Flux HelmChart may only
+		// seem to have outlived its HelmRelease.
 		return nil, g.Check(ctx, removals)
 	}
 	return found, err

@@ -20,7 +20,7 @@ import (
 // scanResult has the objects in a Namespace or of a type, by their outcome.
 type scanResult struct {
 	cascadeRoot
-	with map[outcome][]*occupant
+	byOutcome map[outcome][]*occupant
 	// unlisted are the kinds that a plan could not list.
 	unlisted []schema.GroupKind
 }
@@ -44,17 +44,28 @@ type listing struct {
 
 // survey reads and judges the objects in roots, and those of the types that match the patterns. After an error, it
 // also returns the results for what it has read.
-func (g Safeguard) survey(ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern) ([]scanResult, error) {
+func (g Safeguard) survey(
+	ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern,
+) ([]scanResult, error) {
 	discovered, err := g.discover(ctx, roots, patterns)
 	if err != nil {
 		return nil, err
 	}
+
+	// Each additional managed type becomes a root of its own.
 	for _, served := range discovered {
 		if kind := served.GVK.GroupKind(); component.MatchesAny(patterns, kind) {
-			roots = append(slices.Clip(roots), cascadeRoot{id: object.ID{Group: kind.Group, Kind: kind.Kind}, stays: true})
+			roots = append(slices.Clip(roots), cascadeRoot{
+				id:    object.ID{Group: kind.Group, Kind: kind.Kind},
+				stays: true,
+			})
 		}
 	}
-	listings, err := parallel.Map(ctx, g.access.Options.Workers, roots, func(ctx context.Context, root cascadeRoot) ([]listing, error) {
+
+	// Read all roots before any object is judged, because its owners can be in another one.
+	listings, err := parallel.Map(ctx, g.access.Options.Workers, roots, func(
+		ctx context.Context, root cascadeRoot,
+	) ([]listing, error) {
 		return g.read(ctx, root, discovered)
 	})
 	r, occupants := g.newRule(discovered), map[cascadeRoot][]*occupant{}
@@ -69,14 +80,19 @@ func (g Safeguard) survey(ctx context.Context, roots []cascadeRoot, patterns []c
 			occupants[root] = append(occupants[root], list.occupants...)
 		}
 	}
+
 	if err == nil {
 		err = g.findUnnamedPVCs(ctx, r, occupants)
 	}
-	// The finalizers are only read if they make a difference.
-	r.finalizing = err == nil && !g.last
-	if slices.ContainsFunc(r.results(roots, occupants), func(scan scanResult) bool { return len(scan.with[deferred]) > 0 }) {
+
+	// Assume a finalizer at first. Only if that puts off a decision is it worth the requests to find out.
+	r.finalizing = err == nil && !g.isLastCheck
+	if slices.ContainsFunc(r.results(roots, occupants), func(scan scanResult) bool {
+		return len(scan.byOutcome[deferred]) > 0
+	}) {
 		r.finalizing, err = g.hasFinalizer(ctx)
 	}
+
 	results := r.results(roots, occupants)
 	for i, root := range roots {
 		results[i].unlisted = unlisted[root]
@@ -86,8 +102,12 @@ func (g Safeguard) survey(ctx context.Context, roots []cascadeRoot, patterns []c
 
 func (g Safeguard) newRule(discovered []object.Type) rule {
 	r := rule{
-		ownerGraph: g.newOwnerGraph(), owner: g.owner.ID, prefix: g.access.Options.AnnotationPrefix, whole: g.whole,
-		namespaced: sets.New[schema.GroupKind](), clusterScoped: sets.New[schema.GroupKind](),
+		ownerGraph:     g.newOwnerGraph(),
+		owner:          g.owner.ID,
+		prefix:         g.access.Options.AnnotationPrefix,
+		wholeComponent: g.wholeComponent,
+		namespaced:     sets.New[schema.GroupKind](),
+		clusterScoped:  sets.New[schema.GroupKind](),
 	}
 	for _, served := range discovered {
 		if served.Namespaced {
@@ -99,13 +119,14 @@ func (g Safeguard) newRule(discovered []object.Type) rule {
 	return r
 }
 
+// results judges the occupants of each root.
 func (r rule) results(roots []cascadeRoot, occupants map[cascadeRoot][]*occupant) []scanResult {
 	results := make([]scanResult, len(roots))
 	for i, root := range roots {
-		results[i] = scanResult{cascadeRoot: root, with: map[outcome][]*occupant{}}
+		results[i] = scanResult{cascadeRoot: root, byOutcome: map[outcome][]*occupant{}}
 		for _, o := range occupants[root] {
 			judged := r.judge(root, o)
-			results[i].with[judged] = append(results[i].with[judged], o)
+			results[i].byOutcome[judged] = append(results[i].byOutcome[judged], o)
 		}
 	}
 	return results
@@ -124,15 +145,21 @@ func (g Safeguard) acquire(ctx context.Context) (_ context.Context, done func())
 // read lists the objects in a cascade root.
 func (g Safeguard) read(ctx context.Context, root cascadeRoot, discovered []object.Type) ([]listing, error) {
 	types, err := g.typesOf(ctx, root, discovered)
-	if g.goesOnAfter(err) {
-		// Only the CRD itself has the kind, so its resource stands in.
+	if g.toleratesReadError(err) {
+		// The CRD could not be read, so its kind is unknown. The plural from its name stands in.
 		name := schema.ParseGroupResource(root.id.Name)
-		return []listing{{scope: scope{kind: schema.GroupKind{Group: name.Group, Kind: name.Resource}}, failed: true}}, nil
+		return []listing{{
+			scope:  scope{kind: schema.GroupKind{Group: name.Group, Kind: name.Resource}},
+			failed: true,
+		}}, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	return parallel.Map(ctx, g.access.Options.Workers, types, func(ctx context.Context, served object.Type) (listing, error) {
+
+	return parallel.Map(ctx, g.access.Options.Workers, types, func(
+		ctx context.Context, served object.Type,
+	) (listing, error) {
 		var namespace string
 		if root.isNamespace() {
 			namespace = root.id.Name
@@ -141,22 +168,24 @@ func (g Safeguard) read(ctx context.Context, root cascadeRoot, discovered []obje
 		switch kind := object.ShortKind(served.GVK.GroupKind()); {
 		case err == nil:
 			return list, nil
-		case g.goesOnAfter(err):
+		case g.toleratesReadError(err):
 			return listing{scope: scope{kind: served.GVK.GroupKind()}, failed: true}, nil
 		case root.isNamespace():
-			return listing{}, g.unchecked(root.question(), fmt.Errorf("listing %s: %w", kind, err))
+			return listing{}, g.explainReadError(root.question(), fmt.Errorf("listing %s: %w", kind, err))
 		default:
-			return listing{}, g.unchecked(kind+" has other custom resources", err)
+			return listing{}, g.explainReadError(kind+" has other custom resources", err)
 		}
 	})
 }
 
-// goesOnAfter reports whether a check leaves out a kind that it cannot read. A plan can have fewer permissions than
-// its apply, and must still name the objects of the other kinds.
-func (g Safeguard) goesOnAfter(err error) bool {
-	return err != nil && g.bestEffort && (g.whole || cluster.ReasonOf(err) == cluster.Forbidden)
+// toleratesReadError reports whether a check leaves out a kind that it cannot read. A plan can have fewer
+// permissions than its apply, and must still name the objects of the other kinds. The plan of a deletion
+// never fails, so it tolerates any error.
+func (g Safeguard) toleratesReadError(err error) bool {
+	return err != nil && g.bestEffort && (g.wholeComponent || cluster.ReasonOf(err) == cluster.Forbidden)
 }
 
+// list returns the objects of a type, in a namespace or in all. It uses the provider's own identity.
 func (g Safeguard) list(ctx context.Context, served object.Type, namespace string) (listing, error) {
 	limited, done := g.acquire(ctx)
 	defer done()
@@ -164,6 +193,7 @@ func (g Safeguard) list(ctx context.Context, served object.Type, namespace strin
 	if err != nil {
 		return listing{}, err
 	}
+
 	list := listing{scope: scope{served.GVK.GroupKind(), namespace}}
 	for _, item := range items {
 		o, err := g.occupantOf(ctx, list.kind, item.ObjectMeta)
@@ -181,22 +211,27 @@ func (g Safeguard) findUnnamedPVCs(ctx context.Context, r rule, occupants map[ca
 	var pvcLists cluster.PVCLists
 	for root, all := range occupants {
 		if root.isNamespace() || root.stays {
+			// In a Namespace, the PVCs are judged themselves. A root that stays deletes no instance.
 			continue
 		}
 		for _, o := range all {
 			judged := r.judge(root, o)
 			takenAlong := judged == derived || judged == namedLoss
+			// The PVCs of the component's own objects are checked when it deletes these.
 			if o.own || !takenAlong {
 				continue
 			}
+
 			owner := loss.DataOwner{ID: o.id, UID: o.UID}
 			limited, done := g.acquire(ctx)
 			err := pvcLists.FindOwned(limited, g.access.ProviderCluster(), &owner)
 			done()
 			if err != nil {
-				return g.unchecked(o.id.String()+" owns PVCs", err)
+				return g.explainReadError(o.id.String()+" owns PVCs", err)
 			}
-			o.ownsUnnamedPVC = slices.ContainsFunc(owner.AllPVCs(), func(pvc loss.Data) bool { return !cluster.IsNamedLoss(ctx, pvc.ID, pvc.UID) })
+			o.ownsUnnamedPVC = slices.ContainsFunc(owner.AllPVCs(), func(pvc loss.Data) bool {
+				return !cluster.IsNamedLoss(ctx, pvc.ID, pvc.UID)
+			})
 		}
 	}
 	return nil
@@ -211,6 +246,7 @@ func (g Safeguard) hasFinalizer(ctx context.Context) (bool, error) {
 			items = append(items, *item)
 		}
 	}
+
 	live, err := observe.ListOwned(ctx, g.access, g.owner, items)
 	return slices.ContainsFunc(items, func(item record.Item) bool {
 		return live[item.ID] != nil && object.HasControllerFinalizer(live[item.ID])

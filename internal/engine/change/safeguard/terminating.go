@@ -40,36 +40,43 @@ func (t Terminating) String() string {
 
 // Overdue returns the error about a wait that at least one object has outlasted.
 func (t Terminating) Overdue(waited time.Duration) error {
-	return fault.ComponentErrorf(fmt.Sprintf("Custom resources are still terminating after %s", phrase.ShortDuration(waited)),
+	return fault.ComponentErrorf(
+		fmt.Sprintf("Custom resources are still terminating after %s", phrase.ShortDuration(waited)),
 		"An operator has not finished the deletion of %s. The provider removes no finalizer, because the operator may have to "+
 			"delete something outside the cluster. Check that the operator works. %s",
 		t, fault.TerminatingAdvice(slices.MinFunc(slices.Collect(maps.Keys(t)), object.ID.Compare), t.String()))
 }
 
-// refuseSettled is [Safeguard.refuse] for the results of a survey, which it repeats while custom resources are
-// terminating. Their finalizers may delete what blocks, as that of a Flux Kustomization deletes its HelmReleases.
-func (g Safeguard) refuseSettled(ctx context.Context, survey func() ([]scanResult, error)) error {
+// refuseOnceSettled is [Safeguard.refuse] for the results of a survey. Instead of refusing, it repeats the survey
+// while custom resources are terminating. Their finalizers may delete what blocks, as that of a Flux Kustomization
+// deletes its HelmReleases.
+func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanResult, error)) error {
 	began, deadline := g.access.Now(), g.deadline
 	if deadline.IsZero() {
 		deadline = began.Add(g.timeout)
 	}
+
 	// terminating and refusal are the findings of the previous survey.
 	var terminating Terminating
 	var refusal error
 	overdue := func() error { return terminating.Overdue(g.access.Now().Sub(began).Round(time.Second)) }
+
 	for pause := 100 * time.Millisecond; ; pause = min(2*pause, LongestPause) {
 		waited := len(terminating) > 0
 		results, err := survey()
 		if err != nil && waited && ctx.Err() != nil {
+			// The interruption has hit a survey instead of a pause. What the previous one has found says more.
 			return fault.InterruptedAt(ctx, refusal, overdue())
 		}
 		if err != nil {
 			return err
 		}
+
 		terminating, refusal = terminatingIn(results), g.refuse(ctx, results)
 		remaining := deadline.Sub(g.access.Now())
 		switch {
 		case refusal == nil, len(terminating) == 0 && !waited:
+			// Nothing blocks, or neither this survey nor the previous one has found anything to wait for.
 			return refusal
 		case len(terminating) == 0:
 			continue // The lists are not simultaneous, so the last finalizer may have ended between two of them.
@@ -78,6 +85,7 @@ func (g Safeguard) refuseSettled(ctx context.Context, survey func() ([]scanResul
 		case !waited:
 			g.sink.Emit(ctx, progress.Waiting("for the deletion of %s", terminating))
 		}
+
 		select {
 		case <-ctx.Done():
 			return fault.InterruptedAt(ctx, refusal, overdue())
@@ -90,8 +98,9 @@ func (g Safeguard) refuseSettled(ctx context.Context, survey func() ([]scanResul
 func terminatingIn(results []scanResult) Terminating {
 	found := Terminating{}
 	for _, scan := range results {
-		for judged, occupants := range scan.with {
+		for judged, occupants := range scan.byOutcome {
 			for _, o := range occupants {
+				// In a Namespace, nothing is judged as awaited, so the deletion timestamp decides.
 				if judged == awaited || o.DeletionTimestamp != nil && loss.IsCustom(o.id.GroupKind()) {
 					found[o.id] = metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}
 				}

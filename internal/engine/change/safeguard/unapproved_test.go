@@ -20,14 +20,14 @@ func TestUnapproved(t *testing.T) {
 		"the plan has not named the Namespace":         {unnamedRoot: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			ctx, g := t.Context(), Safeguard{whole: !c.prune}
+			ctx, g := t.Context(), Safeguard{wholeComponent: !c.prune}
 			if !c.unnamedRoot {
 				ctx = cluster.Approve(ctx, loss.NamedLosses{{ID: namespace}})
 			}
 			if c.restored {
 				g.deleted = map[object.ID]*record.Item{secret: {}}
 			}
-			found := g.unapproved(ctx, scanResult{cascadeRoot: cascadeRoot{id: namespace, stays: c.stays}, with: map[outcome][]*occupant{
+			found := g.unapproved(ctx, scanResult{cascadeRoot: cascadeRoot{id: namespace, stays: c.stays}, byOutcome: map[outcome][]*occupant{
 				namedLoss: {{id: secret, approved: c.approved}},
 				derived:   {{id: object.ID{Kind: "Pod", Namespace: "shop", Name: "web"}}},
 			}})

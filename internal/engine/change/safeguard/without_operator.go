@@ -25,36 +25,52 @@ type WithoutOperator struct {
 }
 
 // withoutOperator returns the instances that may lose their operator, as far as they can be listed.
-func (g Safeguard) withoutOperator(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (all []WithoutOperator) {
-	roots := g.abandoned(removals, changes)
-	if len(roots) == 0 && len(g.types) == 0 {
+func (g Safeguard) withoutOperator(
+	ctx context.Context, removals []*record.Removal, changes []*decide.Change,
+) (all []WithoutOperator) {
+	roots := g.abandonedCRDs(removals, changes)
+	if len(roots) == 0 && len(g.managedTypes) == 0 {
 		return nil
 	}
-	g.ofRun, g.following = g.deletedByOthers(), &session.Map[types.UID, bool]{}
-	results, _ := g.survey(ctx, roots, g.types)
+
+	// An instance that another component of the run deletes needs no warning. That is only planned, so what follows
+	// from it must not get into the map that the real checks share.
+	g.deletedByPeers, g.following = g.deletedByOthers(), &session.Map[types.UID, bool]{}
+	results, _ := g.survey(ctx, roots, g.managedTypes)
+
 	for _, scan := range results {
-		remaining := scan.with[blocks]
+		remaining := scan.byOutcome[blocks]
 		if !scan.isManagedType() {
-			remaining = append(remaining, scan.with[awaited]...) // The deletion does not wait for these.
+			remaining = append(remaining, scan.byOutcome[awaited]...) // The deletion does not wait for these.
 		}
 		if len(remaining) == 0 {
 			continue
 		}
+
 		// A managed type has a result of its own, besides that of its CRD.
-		if kind := remaining[0].id.GroupKind(); scan.isManagedType() || !component.MatchesAny(g.types, kind) {
-			all = append(all, WithoutOperator{Kind: kind, Names: scan.names(remaining), Refused: scan.isManagedType()})
+		if kind := remaining[0].id.GroupKind(); scan.isManagedType() || !component.MatchesAny(g.managedTypes, kind) {
+			all = append(all, WithoutOperator{
+				Kind:    kind,
+				Names:   scan.names(remaining),
+				Refused: scan.isManagedType(),
+			})
 		}
 	}
 	return all
 }
 
-// abandoned returns the CRDs that stay while a workload is deleted, which may be their operator. CRDs that also stay
-// in the component count only if it keeps no workload.
-func (g Safeguard) abandoned(removals []*record.Removal, changes []*decide.Change) (roots []cascadeRoot) {
+// abandonedCRDs returns the CRDs that stay while a workload is deleted, which may be their operator. CRDs that
+// also stay in the component count only if it keeps no workload.
+func (g Safeguard) abandonedCRDs(removals []*record.Removal, changes []*decide.Change) (roots []cascadeRoot) {
+	// The group apps has Deployments, StatefulSets and DaemonSets. A Job is no operator.
 	isWorkload := func(id object.ID) bool { return id.Group == object.StatefulSetKind.Group }
-	if !slices.ContainsFunc(removals, func(r *record.Removal) bool { return isWorkload(r.Item.ID) && !g.StaysInCluster(r) }) {
+	if !slices.ContainsFunc(removals, func(r *record.Removal) bool {
+		return isWorkload(r.Item.ID) && !g.StaysInCluster(r)
+	}) {
 		return nil
 	}
+
+	// Collect all objects that stay, and pick the CRDs at the end.
 	for _, removal := range removals {
 		if removal.Orphan && !removal.Item.IsPatch {
 			roots = append(roots, cascadeRoot{id: removal.Item.ID, stays: true})

@@ -10,16 +10,23 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// DeleteApprovedPVCs deletes the PVCs that the plan has named together with a Namespace, ahead of it. The
-// Namespace of the record outlives the record. After an interruption in between, nothing would remember these PVCs.
+// DeleteApprovedPVCs deletes the PVCs that the plan has named together with a Namespace, ahead of that Namespace.
+// The Namespace that holds the record is deleted after the record. After an interruption in between, nothing would
+// remember these PVCs.
 func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Removal) error {
 	if len(namespace.Item.NamedPVCs) == 0 || r.Guard.StaysInCluster(namespace) {
 		return nil
 	}
+
 	remaining := loss.DataOwner{ID: namespace.Item.ID}
-	if err := new(cluster.PVCLists).FindApproved(ctx, r.Access.Cluster, &remaining, namespace.Item.NamedPVCs); err != nil || len(remaining.PVCs) == 0 {
-		return r.Access.ConnectionError(err)
+	if err := new(cluster.PVCLists).FindApproved(
+		ctx, r.Access.Cluster, &remaining, namespace.Item.NamedPVCs,
+	); err != nil || len(remaining.PVCs) == 0 {
+		return r.Access.ConnectionError(err) // It passes nil on.
 	}
+
+	// The PVCs must stay if their Namespace does: it may have left the component, or objects of others may block its
+	// deletion.
 	live, err := observe.ListOwned(ctx, r.Access, r.Owner, []record.Item{namespace.Item})
 	if err != nil || live[namespace.Item.ID] == nil {
 		return err
@@ -27,6 +34,7 @@ func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Remo
 	if err := r.Guard.ForLastCheck().Check(ctx, []*record.Removal{namespace}); err != nil {
 		return err
 	}
+
 	for _, pvc := range remaining.AllPVCs() {
 		err := r.Access.Cluster.Delete(ctx, cluster.PVCType, pvc.ID.Namespace, pvc.ID.Name, pvc.UID)
 		// A PVC that the API server refuses to delete is left to its Namespace.

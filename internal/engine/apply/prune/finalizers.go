@@ -9,8 +9,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// mayBeNeeded reports whether a removal takes away something that a finalizer may need.
-func mayBeNeeded(removal *record.Removal) bool {
+// finalizerMayNeed reports whether a removal takes away something that a finalizer may need, such as a Secret or a
+// role. An object that stays counts only if its patch is undone, which can remove a key or a rule.
+func finalizerMayNeed(removal *record.Removal) bool {
 	return operators.IsNeededByFinalizers(removal.Item.ID.GroupKind()) && (!removal.Orphan || removal.Restores)
 }
 
@@ -18,25 +19,30 @@ func mayBeNeeded(removal *record.Removal) bool {
 // finalizers can be on its children, as with an ApplicationSet.
 func isFinalized(removal *record.Removal, live observe.LiveObjects) bool {
 	id := removal.Item.ID
-	if removal.Orphan || mayBeNeeded(removal) || stageOf(id.GroupKind(), false) != deleteRegular {
+	// An orphan is not finalized. Secrets and the like are the ones that wait. Namespaces and classes are deleted
+	// after those in any case.
+	if removal.Orphan || finalizerMayNeed(removal) || rankOf(id.GroupKind(), false) != deleteRegular {
 		return false
 	}
 	return !object.IsBuiltin(id.Group) || live[id] != nil && object.HasControllerFinalizer(live[id])
 }
 
-// neededByFinalizers returns the objects that wait for the finalizers of their delete-order. Nothing may wait in a
-// circle. So an object does not wait if it has a finalizer itself, or depends on an object that is finalized.
+// neededByFinalizers returns the objects whose deletion waits for the finalizers of the same delete-order. For
+// example, the Secret with a password stays until the custom resource of its database is gone. To avoid a circular
+// wait, an object does not wait if it has a finalizer itself, or depends on an object that is finalized.
 func neededByFinalizers(removals []*record.Removal, live observe.LiveObjects) map[object.ID]bool {
 	waves := map[int][]*record.Removal{}
 	for _, removal := range removals {
 		waves[removal.Item.DeleteOrder] = append(waves[removal.Item.DeleteOrder], removal)
 	}
+
 	needed := map[object.ID]bool{}
 	for _, wave := range waves {
-		first := finalizedAndDependents(wave, live)
+		deletedFirst := finalizedAndDependents(wave, live)
 		for _, removal := range wave {
 			id := removal.Item.ID
-			if len(first) > 0 && !first[id] && mayBeNeeded(removal) && (live[id] == nil || len(live[id].GetFinalizers()) == 0) {
+			if len(deletedFirst) > 0 && !deletedFirst[id] && finalizerMayNeed(removal) &&
+				(live[id] == nil || len(live[id].GetFinalizers()) == 0) {
 				needed[id] = true
 			}
 		}
@@ -47,10 +53,12 @@ func neededByFinalizers(removals []*record.Removal, live observe.LiveObjects) ma
 // finalizedAndDependents returns the objects that are finalized, and those that must be deleted before them.
 func finalizedAndDependents(wave []*record.Removal, live observe.LiveObjects) map[object.ID]bool {
 	found := map[object.ID]bool{}
+	// Chains of depends-on can have any length, so this repeats until a pass finds nothing new.
 	for known := -1; known < len(found); {
 		known = len(found)
 		for _, removal := range wave {
-			if isFinalized(removal, live) || slices.ContainsFunc(removal.Item.DependsOn, func(id object.ID) bool { return found[id] }) {
+			if isFinalized(removal, live) ||
+				slices.ContainsFunc(removal.Item.DependsOn, func(id object.ID) bool { return found[id] }) {
 				found[removal.Item.ID] = true
 			}
 		}

@@ -20,6 +20,7 @@ type KeptData struct {
 func (k *KeptData) Add(data ...string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	for _, line := range data {
 		k.lines = append(k.lines, " "+line)
 	}
@@ -29,12 +30,15 @@ func (k *KeptData) Add(data ...string) {
 func (k *KeptData) Warnings(id component.Identity) []fault.Warning {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+
 	if len(k.lines) == 0 {
 		return nil
 	}
+
 	return []fault.Warning{{
 		Title: fmt.Sprintf("The data of component %s stays in the cluster", id),
-		Lines: append(slices.Compact(slices.Sorted(slices.Values(k.lines))), " The provider deletes data only if the plan has named it. "+
-			"A new component adopts those of these objects that are in its manifests. Delete the rest when you no longer need them."),
+		Lines: append(slices.Compact(slices.Sorted(slices.Values(k.lines))),
+			" The provider deletes data only if the plan has named it. "+
+				"A new component adopts those of these objects that are in its manifests. Delete the rest when you no longer need them."),
 	}}
 }

@@ -16,12 +16,16 @@ type lingering = safeguard.Terminating
 
 // awaitInstances waits for the terminating instances of others whose operator the removals may delete.
 func (r *Remover) awaitInstances(ctx context.Context, removals []*record.Removal) error {
-	return r.awaitLingering(ctx, func() (lingering, error) { return r.Guard.ForLastCheck().TerminatingInstances(ctx, removals) })
+	return r.awaitLingering(ctx, func() (lingering, error) {
+		return r.Guard.ForLastCheck().TerminatingInstances(ctx, removals)
+	})
 }
 
-// awaitAftermath waits for the instances that the finalizers of a stage have deleted without waiting for them.
-func (r *Remover) awaitAftermath(ctx context.Context, stage, remaining []*record.Removal) error {
-	if len(remaining) == 0 || !slices.ContainsFunc(stage, func(removal *record.Removal) bool { return removal.Item.Managed }) {
+// awaitInstancesAfter waits for the custom resources that the finalizers of a stage have deleted without waiting for
+// them. It looks only if later stages remain, and if the stage had an object whose type the component provides.
+func (r *Remover) awaitInstancesAfter(ctx context.Context, stage, remaining []*record.Removal) error {
+	if len(remaining) == 0 ||
+		!slices.ContainsFunc(stage, func(removal *record.Removal) bool { return removal.Item.Managed }) {
 		return nil
 	}
 	return r.awaitInstances(ctx, remaining)
@@ -34,11 +38,13 @@ func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, er
 		if err != nil || len(objects) == 0 {
 			return err
 		}
-		r.JustRead = nil
+
+		r.JustRead = nil // They will be too old after the pause.
 		remaining := r.deadline.Sub(r.Access.Now())
 		if remaining <= 0 {
 			return objects.Overdue(r.waited())
 		}
+
 		if !told {
 			told = true
 			r.Sink.Emit(ctx, progress.Waiting("for the deletion of %s", objects))

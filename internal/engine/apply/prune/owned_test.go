@@ -16,11 +16,11 @@ func TestDependentsRememberChainsOfOwners(t *testing.T) {
 		}
 		return item
 	}
-	deps := &dependents{members: map[scope][]metav1.PartialObjectMetadata{}, gone: map[types.UID]bool{"pool": true}}
-	deps.members[scope{}] = []metav1.PartialObjectMetadata{owned("pool", "other")} // The deleted pool had an owner itself.
+	deps := &dependents{candidates: map[scope][]metav1.PartialObjectMetadata{}, gone: map[types.UID]bool{"pool": true}}
+	deps.candidates[scope{}] = []metav1.PartialObjectMetadata{owned("pool", "other")} // The deleted pool had an owner itself.
 	step := func(want []string, items ...metav1.PartialObjectMetadata) {
 		t.Helper()
-		deps.setMembers(scope{}, items)
+		deps.setCandidates(scope{}, items)
 		var got []string
 		doomed := deps.findDoomed()
 		for _, name := range []string{"set", "machine", "shared", "released", "child", "stranger"} {

@@ -15,6 +15,8 @@ import (
 func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error {
 	untilDeadline, cancel := context.WithDeadline(ctx, r.deadline)
 	defer cancel()
+
+	// Each attempt reads the object again, so a conflict with another writer is worth repeating.
 	_, err := cluster.Eventually(untilDeadline, func() (*unstructured.Unstructured, error) {
 		prepared, live, err := send.PrepareRemoval(ctx, r.Access, r.Owner, removal)
 		if err != nil || live == nil {
@@ -22,9 +24,13 @@ func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error 
 		}
 		return prepared.Send(ctx)
 	}, cluster.Conflict, cluster.Webhook, cluster.Transient)
+
 	switch id, reason := removal.Item.ID, cluster.ReasonOf(err); {
 	case cluster.IsUnnamedLoss(err) && removal.Restores:
-		r.KeptData.Add(removal.Item.Key + "   keeps the patched values, because restoring the previous ones would delete data")
+		// For example, the former replicas of a StatefulSet with whenScaled: Delete are fewer. The second call
+		// leaves the values, and only removes our field manager.
+		r.KeptData.Add(removal.Item.Key +
+			"   keeps the patched values, because restoring the previous ones would delete data")
 		removal.Restores = false
 		return r.undoPatch(ctx, removal)
 	case err == nil, reason == cluster.NotFound, reason == cluster.NamespaceMissing, reason == cluster.NotServed:
@@ -33,10 +39,12 @@ func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error 
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return r.Access.ConnectionError(err)
 	default:
-		return &fault.ObjectError{ID: id, Title: "Patch cannot be reverted", Err: &fault.ServerError{
-			Text: r.Access.ServerText(id, err), Cause: err,
-		},
+		return &fault.ObjectError{
+			ID:    id,
+			Title: "Patch cannot be reverted",
+			Err:   &fault.ServerError{Text: r.Access.ServerText(id, err), Cause: err},
 			Advice: "To leave the patched values in the object, first apply the patch with the annotation " +
-				r.Access.Options.AnnotationPrefix + "/delete-policy: orphan."}
+				r.Access.Options.AnnotationPrefix + "/delete-policy: orphan.",
+		}
 	}
 }

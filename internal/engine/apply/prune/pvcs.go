@@ -42,13 +42,19 @@ func (r *Remover) deleteDetached(
 	if err := send(); err != nil {
 		return err
 	}
+
+	// Delete refuses each PVC whose loss the plan has not named. That one stays and is reported, as after any other
+	// error.
 	var orphaned []string
 	for _, pvc := range pvcs {
-		if err := r.Access.Cluster.Delete(ctx, cluster.PVCType, id.Namespace, pvc.ID.Name, pvc.UID); err != nil && !cluster.IsGone(err) {
+		if err := r.Access.Cluster.Delete(ctx, cluster.PVCType, id.Namespace, pvc.ID.Name, pvc.UID); err != nil &&
+			!cluster.IsGone(err) {
 			orphaned = append(orphaned, pvc.ID.String()+"   of "+id.String())
 		}
 	}
+
 	if len(orphaned) > 0 && len(orphaned) == len(pvcs) {
+		// All of them stay, so one line in the warning suffices.
 		orphaned = []string{"the PVCs of " + id.String()}
 	}
 	r.KeptData.Add(orphaned...)
@@ -57,7 +63,9 @@ func (r *Remover) deleteDetached(
 
 // DetachPVCs detaches the PVCs of a StatefulSet, so that Kubernetes does not delete them with it.
 // It ignores all other objects.
-func DetachPVCs(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, deadline time.Time) error {
+func DetachPVCs(
+	ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, deadline time.Time,
+) error {
 	if object.IDOf(live).GroupKind() != object.StatefulSetKind {
 		return nil
 	}
@@ -65,7 +73,8 @@ func DetachPVCs(ctx context.Context, s *session.Access, served object.Type, live
 	return err
 }
 
-// detachPVCs returns the PVCs that would have been deleted with a StatefulSet.
+// detachPVCs keeps Kubernetes from deleting PVCs together with a StatefulSet, and returns those PVCs. It changes
+// nothing if there are none, or if the StatefulSet is gone or was replaced.
 func detachPVCs(
 	ctx context.Context, s *session.Access, served object.Type, set *unstructured.Unstructured, deadline time.Time,
 ) ([]loss.Data, error) {
@@ -74,32 +83,42 @@ func detachPVCs(
 	if err != nil || live == nil || live.GetUID() != set.GetUID() {
 		return nil, err
 	}
+
 	dataOwner, err := s.Cluster.DataOwner(ctx, live)
 	pvcs := loss.Of(dataOwner, nil)
 	if err != nil || len(pvcs) == 0 {
 		return nil, err
 	}
+
+	// The order matters. As long as the controller acts on whenDeleted: Delete, it restores the owner references.
 	if dataOwner.Rules.DeletesPVCs() {
-		if err := s.Cluster.SetField(ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"); err != nil {
+		if err := s.Cluster.SetField(
+			ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted",
+		); err != nil {
 			return nil, err
 		}
 	}
 	if err := awaitObserved(ctx, s, served, id, deadline); err != nil {
 		return nil, err
 	}
-	return pvcs, removeOwner(ctx, s, live)
+	return pvcs, removeOwnerReferences(ctx, s, live)
 }
 
-// removeOwner removes the owner references to a StatefulSet from its PVCs.
-func removeOwner(ctx context.Context, s *session.Access, live *unstructured.Unstructured) error {
+// removeOwnerReferences removes the owner references to a StatefulSet from its PVCs.
+func removeOwnerReferences(ctx context.Context, s *session.Access, live *unstructured.Unstructured) error {
 	found, err := s.Cluster.List(ctx, cluster.PVCType, live.GetNamespace(), "")
 	if err != nil {
 		return err
 	}
+
 	for i := range found {
 		// The controller removes its reference only from the PVCs of running Pods.
-		if otherOwners := withoutOwner(found[i].GetOwnerReferences(), live.GetUID()); len(otherOwners) < len(found[i].GetOwnerReferences()) {
-			if err := s.Cluster.SetField(ctx, cluster.PVCType, &found[i], otherOwners, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
+		if otherOwners := withoutOwner(
+			found[i].GetOwnerReferences(), live.GetUID(),
+		); len(otherOwners) < len(found[i].GetOwnerReferences()) {
+			if err := s.Cluster.SetField(
+				ctx, cluster.PVCType, &found[i], otherOwners, "metadata", "ownerReferences",
+			); err != nil && !cluster.IsGone(err) {
 				return err
 			}
 		}
@@ -116,6 +135,7 @@ func withoutOwner(refs []metav1.OwnerReference, uid types.UID) []metav1.OwnerRef
 func awaitObserved(ctx context.Context, s *session.Access, served object.Type, id object.ID, deadline time.Time) error {
 	ctx, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
+
 	err := wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 		live, err := s.Get(ctx, served, id)
 		if err != nil || live == nil {
@@ -125,9 +145,12 @@ func awaitObserved(ctx context.Context, s *session.Access, served object.Type, i
 		return observed >= live.GetGeneration(), nil
 	})
 	if ctx.Err() != nil {
-		return &fault.ObjectError{ID: id, Title: "PVCs cannot be kept",
+		return &fault.ObjectError{
+			ID:     id,
+			Title:  "PVCs cannot be kept",
 			Err:    errors.New("its controller does not respond, and would delete the PVCs together with the StatefulSet"),
-			Advice: "The StatefulSet was not deleted. Run terraform apply again when the controller manager of the cluster works."}
+			Advice: "The StatefulSet was not deleted. Run terraform apply again when the controller manager of the cluster works.",
+		}
 	}
 	return err
 }

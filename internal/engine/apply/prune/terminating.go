@@ -13,8 +13,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// replacementAdvice is for a pod that outlasts the deletion of a replacement. The same command would create nothing
-// until that pod is gone.
+// replacementAdvice is for a pod that outlasts the deletion in Terraform's replacement. Repeating that command would
+// create nothing until the pod is gone.
 const replacementAdvice = "The whole component is down until the next apply. To bring its other objects back now, " +
 	"apply without -replace, and with the component's former name. That apply still waits for this workload. "
 
@@ -22,6 +22,7 @@ const replacementAdvice = "The whole component is down until the next apply. To 
 func (r *Remover) terminatingError(ctx context.Context, waiting map[object.ID]*terminatingObject) error {
 	ctx, cancel := context.WithTimeout(ctx, diagnosis.ExplainTime)
 	defer cancel()
+
 	var problems []error
 	for _, id := range slices.SortedFunc(maps.Keys(waiting), object.ID.Compare) {
 		last := waiting[id].last
@@ -44,7 +45,8 @@ func (r *Remover) tellTerminating(ctx context.Context, waiting map[object.ID]*te
 	}
 }
 
-// waited returns how long the deletion has taken. The whole operation may have run out of time before it has.
+// waited returns how long the deletion has taken, at most Timeout. It is less if the wait has ended early, as when
+// the whole operation has run out of time.
 func (r *Remover) waited() time.Duration {
 	return min(r.Timeout, r.Access.Now().Sub(r.deadline.Add(-r.Timeout)).Round(time.Second))
 }

@@ -14,22 +14,31 @@ import (
 // vacate requests the deletion of an object. A database must have left its volume before a new pod gets it, so a
 // workload with exclusive mounts is deleted in the foreground. It then exists as long as its pods, which also
 // makes the run after an interruption wait. All other objects get the usual propagation.
-func (r *Remover) vacate(ctx context.Context, served object.Type, live *unstructured.Unstructured, usual cluster.Propagation) error {
+func (r *Remover) vacate(
+	ctx context.Context, served object.Type, live *unstructured.Unstructured, usual cluster.Propagation,
+) error {
 	asUsual := func() error { return r.delete(ctx, served, live, usual) }
 	afterPods := func() error { return r.delete(ctx, served, live, cluster.Foreground) }
+
 	mounts := loss.ExclusiveMounts(object.IDOf(live), live.Object)
 	if len(mounts) == 0 || r.Occasion == InDestroy {
+		// No volume is exclusive, or no new pod follows.
 		return r.DeleteKeepingPVCs(ctx, served, live, r.deadline, asUsual)
 	}
 	if !loss.RulesOf(live.Object).DeletesPVCs() {
+		// The PVCs outlive the workload, so a new pod may get them.
 		return r.DeleteKeepingPVCs(ctx, served, live, r.deadline, afterPods)
 	}
+
+	// This is a StatefulSet with whenDeleted: Delete. That policy covers only the PVCs from its
+	// volumeClaimTemplates.
 	if !slices.ContainsFunc(mounts, func(mount loss.Mount) bool { return !mount.IsTemplate() }) {
-		// If the plan has named all PVCs, no volume is left for a new pod.
+		// It has no other exclusive PVC. So if the plan has named all of these, no volume is left for a new pod.
 		if err := asUsual(); !cluster.IsUnnamedLoss(err) {
 			return err
 		}
 	}
+
 	// In the foreground, a StatefulSet would also wait for its PVCs, which the pod of a finished Job can hold forever.
 	return r.deleteDetached(ctx, served, live, r.deadline, afterPods)
 }

@@ -9,17 +9,21 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
-// LacksOnlySomeNodes reports whether the target is a DaemonSet that has kept its spec, has rolled it out, and runs on at
-// least half of its nodes. counts says on how many. It is false if the user has a rule for the object's status.
+// LacksOnlySomeNodes reports whether the target is a DaemonSet that has kept its spec, has rolled it out, and runs
+// on at least half of its nodes. Kubernetes cannot move its pod away from a dead node, so a wait may never end.
+// counts says how many pods are available. It is false if the user has a rule for the object's status.
 func (t *Target) LacksOnlySomeNodes() (counts string, ok bool) {
-	if t.Change.ID.GroupKind() != object.DaemonSetKind || t.last == nil || t.newSpec || t.Result.State != status.InProgress {
+	if t.Change.ID.GroupKind() != object.DaemonSetKind || t.last == nil ||
+		t.newSpec || t.Result.State != status.InProgress {
 		return "", false
 	}
+
 	count := func(field string) int64 {
 		n, _, _ := unstructured.NestedInt64(t.last.Object, "status", field)
 		return n
 	}
 	observed := count("observedGeneration") >= t.last.GetGeneration()
+	// With OnDelete, outdated pods are no sign of an unfinished rollout.
 	rolling := object.RollsOut(t.last.Object) && object.HasOutdatedPods(t.last.Object)
 	available, wanted := count("numberAvailable"), count("desiredNumberScheduled")
 	if !observed || rolling || 2*available < wanted || hasUsersRule(t.hints) {

@@ -11,19 +11,27 @@ import (
 )
 
 // Explain calls [diagnosis.Explain] for objects that are not ready.
-func Explain(ctx context.Context, s *session.Access, unready []*Target, around diagnosis.Surroundings) diagnosis.Explanation {
+func Explain(
+	ctx context.Context, s *session.Access, unready []*Target, around diagnosis.Surroundings,
+) diagnosis.Explanation {
 	subjects := make([]diagnosis.Unready, len(unready))
 	for i, t := range unready {
 		subjects[i] = diagnosis.Unready{
-			ID: t.Change.ID, UID: t.UID, Live: t.last, Status: fmt.Sprintf("%s: %s%s", t.Result.State, t.Result.Message, ownTime(s, t)),
-			Failed: t.HasFailed(), LastPods: t.lastPods, More: slices.Concat(ruleLines(t), t.StuckLines()), Surroundings: around,
+			ID:           t.Change.ID,
+			UID:          t.UID,
+			Live:         t.last,
+			Status:       fmt.Sprintf("%s: %s%s", t.Result.State, t.Result.Message, ownTimeoutRemark(s, t)),
+			Failed:       t.HasFailed(),
+			LastPods:     t.lastPods,
+			More:         slices.Concat(ruleLines(t), t.StuckLines()),
+			Surroundings: around,
 		}
 	}
 	return diagnosis.Explain(ctx, s, subjects)
 }
 
-// ownTime returns a remark if the object has exceeded the limit in its ready-timeout annotation.
-func ownTime(s *session.Access, t *Target) string {
+// ownTimeoutRemark returns a remark if the object has exceeded the limit in its ready-timeout annotation.
+func ownTimeoutRemark(s *session.Access, t *Target) string {
 	if t.Change.Policies.ReadyTimeout == 0 || s.Now().Before(t.Deadline) {
 		return ""
 	}

@@ -13,7 +13,9 @@ import (
 
 // Export waits until an exported field exists, and returns its value. At the deadline, or when the
 // context ends, it returns [ErrNotReady].
-func (w *Waiter) Export(ctx context.Context, name string, export component.Export, change *decide.Change) (string, error) {
+func (w *Waiter) Export(
+	ctx context.Context, name string, export component.Export, change *decide.Change,
+) (string, error) {
 	live, err := w.Access.Get(ctx, change.Type, change.ID)
 	if err != nil {
 		return "", err
@@ -23,10 +25,16 @@ func (w *Waiter) Export(ctx context.Context, name string, export component.Expor
 			return value, nil
 		}
 	}
+
 	waitCtx, cancel := context.WithDeadline(ctx, w.Budget.Deadline())
-	w.Sink.Emit(waitCtx, progress.Waiting("for the exported value %s: %s has no %s yet", name, export.Object, export.Field))
-	events := observe.Watch(waitCtx, w.Access, w.Owner, []observe.Watched{{ID: change.ID, Version: change.Type.GVK.Version, Others: true}})
+	w.Sink.Emit(waitCtx, progress.Waiting("for the exported value %s: %s has no %s yet",
+		name, export.Object, export.Field))
+	// The object may belong to somebody else, so it is watched by name.
+	events := observe.Watch(waitCtx, w.Access, w.Owner, []observe.Watched{
+		{ID: change.ID, Version: change.Type.GVK.Version, Others: true},
+	})
 	defer observe.Drain(cancel, events)
+
 	for e := range events {
 		switch {
 		case e.Type == cluster.Refused:

@@ -13,15 +13,17 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
-// unanswered is the status of an object during its grace.
+// unanswered is the status of an object that looks ready, while its controller still has time to report on it.
 var unanswered = status.Result{State: status.InProgress, Message: "its operator has not reported on it yet"}
 
-// expectsConditions reports whether a new object gets a grace. It gets none if the provider cannot read
-// the CRD, or if the type has none.
+// expectsConditions reports whether the operator of a new custom resource gets a grace period for its first
+// condition. The CRD must declare conditions. It is false if the type has no CRD, or if the provider cannot read it.
 func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstructured.Unstructured) bool {
-	if t.Change.Action != decide.Create && t.Change.Action != decide.Recreate || !status.MayGetConditions(live, t.hints) {
+	if t.Change.Action != decide.Create && t.Change.Action != decide.Recreate ||
+		!status.MayGetConditions(live, t.hints) {
 		return false
 	}
+
 	s, served := w.Access.AsProvider(), t.Change.Type
 	declares, _ := s.Known.DeclaresConditions.LoadOrMake(served.GVK, func() (bool, error) {
 		crdType, err := s.Cluster.Catalog.TypeFor(ctx, crd.Kind.WithVersion("v1"))
@@ -29,18 +31,22 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 			return false, err
 		}
 		liveCRD, err := s.Get(ctx, crdType, object.ID{
-			Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: served.Resource.GroupResource().String(),
+			Group: crd.Kind.Group,
+			Kind:  crd.Kind.Kind,
+			Name:  served.Resource.GroupResource().String(),
 		})
 		return liveCRD != nil && crd.DeclaresConditions(liveCRD, served.GVK.Version), err
 	})
 	return declares
 }
 
-// update updates the target with the current version of the object.
+// update sets the status of the target from the current version of the object. If the object may only look ready
+// because its controller has not reported yet, the status is unanswered.
 func (t *Target) update(live *unstructured.Unstructured) {
-	t.last, t.Result = live, t.earlier.Tolerate(live, status.Of(live, t.hints))
+	t.last, t.Result = live, t.earlierFailure.Tolerate(live, status.Of(live, t.hints))
+
 	switch {
-	case t.fresh && status.MayGetConditions(live, t.hints),
+	case t.expectsCondition && status.MayGetConditions(live, t.hints),
 		t.written && status.MayBeStale(live, t.hints),
 		t.newSpec && status.MayPredateSpec(live, t.hints):
 		t.Result = unanswered
@@ -53,12 +59,12 @@ func hasNewSpec(before, after *unstructured.Unstructured) bool {
 	return before == nil || !reflect.DeepEqual(before.Object["spec"], after.Object["spec"])
 }
 
-// startGrace starts the grace with the wait, so that all objects of a wave share it. It leaves a quarter
-// of the remaining time to later waves.
+// startGrace starts the grace period with the wait, so that all objects of a wave share it. It leaves a quarter of
+// the remaining time to later waves.
 //
 // A new custom resource has no status, and nothing says that it is not ready. If its CRD declares
 // conditions, the wait gives the operator some time to set the first one. Some kinds never get any. So
-// the object is ready when this grace is over. The same holds after an update, for a status that the
+// the object is ready when this period is over. The same holds after an update, for a status that the
 // operator may never renew.
 func (t *Target) startGrace(grace time.Duration) {
 	t.graceEnd = time.Now().Add(min(grace, time.Until(t.Deadline)*3/4))
@@ -72,11 +78,12 @@ func (t *Target) due() time.Time {
 	return t.Deadline
 }
 
-// endGrace drops the objects whose grace is over. It reports whether there were any.
+// endGrace removes the targets whose grace period is over from pending. It reports whether there were any.
 func endGrace(pending map[object.ID]*Target) (ended bool) {
 	for id, t := range pending {
 		if t.Result == unanswered && time.Until(t.graceEnd) <= 0 {
-			t.fresh, t.written, t.newSpec, ended = false, false, false, true
+			// Without these reasons to wait, update accepts the last status, by which the object is ready.
+			t.expectsCondition, t.written, t.newSpec, ended = false, false, false, true
 			t.update(t.last)
 			delete(pending, id)
 		}

@@ -25,36 +25,41 @@ func (w *Waiter) keepJobLogs(ctx context.Context, targets []*Target) (stop func(
 			readers.Go(func() { w.keepLogs(ctx, t, job.GetNamespace(), diagnosis.SelectorOf(job)) })
 		}
 	}
+
 	return func() {
 		cancel()
 		readers.Wait()
 	}
 }
 
-// keepLogs reads the logs of the selected pods until the context ends.
+// keepLogs reads the logs of the selected pods until the context ends, or until a list of the pods fails.
 func (w *Waiter) keepLogs(ctx context.Context, t *Target, namespace, selector string) {
 	tick := time.NewTicker(logsEvery)
 	defer tick.Stop()
+
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-tick.C:
 		}
+
 		pods, err := diagnosis.ListPods(ctx, w.Access, namespace, selector)
 		if err != nil {
 			return // The explanation reports missing permissions.
 		}
+		// A description without a log, as after the deletion of the pods, must not replace one that has it.
 		if lines, quoted := diagnosis.DescribePods(ctx, w.Access, pods); quoted {
 			t.lastPods = lines
 		}
 	}
 }
 
-// losesPods reports whether an object is a Job whose pods still run when it fails. Kubernetes deletes
-// such pods, and their logs with them.
+// losesPods reports whether an object is a Job whose pods can still run when it fails: at its deadline, or after too
+// many restarts in place. Kubernetes deletes such pods, and their logs with them.
 func losesPods(obj *unstructured.Unstructured) bool {
 	_, limited, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "activeDeadlineSeconds")
 	policy, _, _ := unstructured.NestedString(obj.Object, "spec", "template", "spec", "restartPolicy")
-	return obj.GroupVersionKind().GroupKind() == object.JobKind && (limited || policy == string(corev1.RestartPolicyOnFailure))
+	return obj.GroupVersionKind().GroupKind() == object.JobKind &&
+		(limited || policy == string(corev1.RestartPolicyOnFailure))
 }

@@ -23,13 +23,16 @@ func newPods(ctx context.Context, s *session.Access, t *Target) []*corev1.Pod {
 	if live == nil || t.isAwaitedOrPatched() {
 		return nil
 	}
+
 	if pod := new(corev1.Pod); t.Change.ID.GroupKind() == object.PodKind {
 		// After a change of its image, the status of a pod still describes the former one for a while.
-		if runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, pod) != nil || t.Change.Action == decide.Update {
+		if runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, pod) != nil ||
+			t.Change.Action == decide.Update {
 			return nil
 		}
 		return []*corev1.Pod{pod}
 	}
+
 	owner, selector := latestRevision(ctx, s, live)
 	if owner == nil {
 		return nil
@@ -40,13 +43,18 @@ func newPods(ctx context.Context, s *session.Access, t *Target) []*corev1.Pod {
 
 // latestRevision returns the controller of a workload's newest pods, and their selector. The controller is
 // nil if there are no such pods yet.
-func latestRevision(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (metav1.Object, string) {
+func latestRevision(
+	ctx context.Context, s *session.Access, live *unstructured.Unstructured,
+) (metav1.Object, string) {
 	kind, selector := live.GroupVersionKind().GroupKind(), diagnosis.SelectorOf(live)
 	observed, _, _ := unstructured.NestedInt64(live.Object, "status", "observedGeneration")
+
 	switch {
 	case kind == object.JobKind:
+		// A Job has no revisions, and no observedGeneration for the next case.
 		return live, selector
 	case kind.Group != appsv1.GroupName || observed < live.GetGeneration():
+		// It is no workload, or its status still describes the former spec.
 		return nil, ""
 	case kind == object.StatefulSetKind:
 		revision, _, _ := unstructured.NestedString(live.Object, "status", "updateRevision")
@@ -54,10 +62,13 @@ func latestRevision(ctx context.Context, s *session.Access, live *unstructured.U
 	case kind == object.DaemonSetKind:
 		return live, selector + ",pod-template-generation=" + live.GetAnnotations()[appsv1.DeprecatedTemplateGeneration]
 	}
-	// With the strategy Recreate, a Deployment names its former revision until the pods of that are gone.
+
+	// The pods of a Deployment belong to the ReplicaSet with the same revision annotation. With the strategy
+	// Recreate, the Deployment names its former revision until the pods of that are gone.
 	if updated, _, _ := unstructured.NestedInt64(live.Object, "status", "updatedReplicas"); updated == 0 {
 		return nil, ""
 	}
+
 	const revision = diagnosis.RevisionAnnotation
 	sets, _ := s.ProviderCluster().ListMetadata(ctx, replicaSetType, live.GetNamespace(), selector)
 	for i := range sets {
@@ -69,5 +80,7 @@ func latestRevision(ctx context.Context, s *session.Access, live *unstructured.U
 }
 
 var replicaSetType = object.Type{
-	GVK: appsv1.SchemeGroupVersion.WithKind("ReplicaSet"), Resource: appsv1.SchemeGroupVersion.WithResource("replicasets"), Namespaced: true,
+	GVK:        appsv1.SchemeGroupVersion.WithKind("ReplicaSet"),
+	Resource:   appsv1.SchemeGroupVersion.WithResource("replicasets"),
+	Namespaced: true,
 }

@@ -21,8 +21,10 @@ import (
 func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Target, error) {
 	id, selector := change.ID, diagnosis.SelectorOf(change.Object)
 	if selector == "" {
+		// An empty selector would match all pods of the namespace.
 		return nil, nil
 	}
+
 	pods, err := diagnosis.ListPods(ctx, w.Access, id.Namespace, selector)
 	if cluster.ReasonOf(err) == cluster.Forbidden {
 		w.Sink.Emit(ctx, progress.Waiting("only for the status of %s: no permission to list its pods", id))
@@ -30,23 +32,30 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 	}
 	remaining := diagnosis.RemainingPods(id, pods)
 	if err != nil || len(remaining) == 0 {
-		return nil, w.Access.ConnectionError(err)
+		return nil, w.Access.ConnectionError(err) // It passes nil on.
 	}
+
 	w.Sink.Emit(ctx, progress.Waiting("until the pods of %s are gone", id))
-	t, _ := w.Target(ctx, change, nil)
+	t, _ := w.Target(ctx, change, nil) // Without a live object, it cannot fail.
 	untilDeadline, cancel := context.WithDeadline(ctx, t.Deadline)
 	defer cancel()
-	err = w.Access.ProviderCluster().AwaitMetadata(untilDeadline, cluster.PodType, id.Namespace, selector, func(found []metav1.PartialObjectMetadata) bool {
-		exists := map[types.UID]bool{}
-		for _, pod := range found {
-			exists[pod.UID] = true
-		}
-		remaining = slices.DeleteFunc(remaining, func(pod *corev1.Pod) bool { return !exists[pod.UID] })
-		return len(remaining) == 0
-	})
+
+	// Only the pods that were found above count. The selector can also match pods of others.
+	err = w.Access.ProviderCluster().AwaitMetadata(
+		untilDeadline, cluster.PodType, id.Namespace, selector,
+		func(found []metav1.PartialObjectMetadata) bool {
+			exists := map[types.UID]bool{}
+			for _, pod := range found {
+				exists[pod.UID] = true
+			}
+			remaining = slices.DeleteFunc(remaining, func(pod *corev1.Pod) bool { return !exists[pod.UID] })
+			return len(remaining) == 0
+		},
+	)
 	if err == nil || cluster.IsLoggedOut(err) {
 		return nil, w.Access.ConnectionError(err)
 	}
+
 	t.Result = status.Result{State: status.InProgress, Message: diagnosis.TerminatingPods(remaining)}
 	return t, ErrNotReady
 }

@@ -28,8 +28,10 @@ const (
 // troubleOf returns what is wrong with a container now; empty if nothing is.
 func troubleOf(container corev1.ContainerStatus) trouble {
 	if ended := container.State.Terminated; ended != nil && ended.ExitCode != 0 && container.RestartCount > 0 {
+		// It has just exited again, and is not in CrashLoopBackOff yet.
 		return crashing
 	}
+
 	switch cmp.Or(container.State.Waiting, &corev1.ContainerStateWaiting{}).Reason {
 	case "InvalidImageName":
 		return invalidImage
@@ -47,7 +49,8 @@ func containersOf(pod *corev1.Pod) []corev1.ContainerStatus {
 
 // isTroubled reports whether a pod that is meant to run has a container that does not.
 func isTroubled(pod *corev1.Pod) bool {
-	return pod.DeletionTimestamp == nil && pod.Status.Phase != corev1.PodFailed && pod.Status.Phase != corev1.PodSucceeded &&
+	return pod.DeletionTimestamp == nil &&
+		pod.Status.Phase != corev1.PodFailed && pod.Status.Phase != corev1.PodSucceeded &&
 		slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool { return troubleOf(c) != "" })
 }
 
@@ -69,17 +72,20 @@ type podFailures struct {
 	since map[troubleKey]time.Time
 }
 
-// verdict notes the troubles of the pods, and says why the rollout is hopeless; empty if it is not. A crash is remembered
-// until the container is ready, but a container that runs at the moment always has its chance.
-func (f *podFailures) verdict(pods []*corev1.Pod, now time.Time, limit time.Duration) string {
+// whyHopeless notes the troubles of the pods, and says why the rollout is hopeless; empty if it is not. limit is
+// pod_failure_timeout. A container that runs at the moment never ends the wait.
+func (f *podFailures) whyHopeless(pods []*corev1.Pod, now time.Time, limit time.Duration) string {
 	if f.since == nil {
 		f.since = map[troubleKey]time.Time{}
 	}
+
 	for _, pod := range pods {
 		for _, container := range containersOf(pod) {
 			if container.Ready {
+				// A crashing container runs briefly after each restart, so only readiness restarts the clock.
 				delete(f.since, troubleKey{pod.UID, container.Name, crashing})
 			}
+
 			key := troubleKey{pod.UID, container.Name, troubleOf(container)}
 			if key.trouble == "" || !isTroubled(pod) {
 				continue
@@ -87,8 +93,10 @@ func (f *podFailures) verdict(pods []*corev1.Pod, now time.Time, limit time.Dura
 			if f.since[key].IsZero() {
 				f.since[key] = now
 			}
+
 			switch said := fmt.Sprintf("container %s of pod %s %s", container.Name, pod.Name, key.trouble); {
 			case key.trouble == invalidImage:
+				// No retry can repair that, so it needs no timeout.
 				return said
 			case limit > 0 && now.Sub(f.since[key]) >= limit:
 				return fmt.Sprintf("%s for %s (pod_failure_timeout)", said, phrase.ShortDuration(limit))
@@ -105,27 +113,33 @@ const longestPause = 30 * time.Second
 func (w *Waiter) failHopeless(ctx context.Context, t *Target) {
 	f, now := &t.failures, time.Now()
 	if f.began.IsZero() {
-		f.began, f.next = now, now.Add(lookEvery/2)
+		// The first read is delayed, so that a short wait needs none.
+		f.began, f.next = now, now.Add(readPodsEvery/2)
 	}
 	if now.Before(f.next) {
 		return
 	}
-	f.next = now.Add(lookEvery)
+
+	f.next = now.Add(readPodsEvery)
 	if w.PodFailureTimeout == 0 {
+		// Only an invalid image name can end the wait, so the reads become rarer.
 		f.next = f.next.Add(min(now.Sub(f.began), longestPause))
 	}
+
 	ctx, cancel := context.WithDeadline(ctx, t.Deadline)
 	defer cancel()
-	if why := f.verdict(newPods(ctx, w.Access, t), now, w.PodFailureTimeout); why != "" {
+	if why := f.whyHopeless(newPods(ctx, w.Access, t), now, w.PodFailureTimeout); why != "" {
 		t.Result = status.Result{State: status.Failed, Message: why}
 	}
 }
 
 // Sooner returns advice if pod_failure_timeout would have ended a wait that has run out of time.
 func (w *Waiter) Sooner(ctx context.Context, unready []*Target) []string {
+	// The user has set it already, or a failure has ended the wait early.
 	if w.PodFailureTimeout > 0 || slices.ContainsFunc(unready, (*Target).HasFailed) {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, diagnosis.ExplainTime)
 	defer cancel()
 	for _, t := range unready[:min(len(unready), fault.ExplainLimit)] {

@@ -37,7 +37,7 @@ func TestWhenAPodIsHopeless(t *testing.T) {
 				container.State.Waiting = &corev1.ContainerStateWaiting{Reason: state}
 			}
 			pod := &corev1.Pod{Status: corev1.PodStatus{InitContainerStatuses: []corev1.ContainerStatus{container}}}
-			got, now = got+failures.verdict([]*corev1.Pod{pod}, now, c.limit), now.Add(time.Minute)
+			got, now = got+failures.whyHopeless([]*corev1.Pod{pod}, now, c.limit), now.Add(time.Minute)
 		}
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)

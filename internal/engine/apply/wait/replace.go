@@ -16,13 +16,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
-// lookEvery is how often the pods of a StatefulSet are read while one of them may be stuck.
-const lookEvery = 2 * time.Second
+// readPodsEvery is how often a wait reads the pods of a workload, to find those that are stuck or failing.
+const readPodsEvery = 2 * time.Second
 
 // stuckPods is what a wait has done about the stuck pods of a StatefulSet.
 type stuckPods struct {
-	// looked is when the pods were last read.
-	looked time.Time
+	// lastRead is when the pods were last read.
+	lastRead time.Time
 	// deleted are the names of the deleted pods. A wait deletes each name once.
 	deleted []string
 	// advice tells the user to delete the pods that the provider could not delete.
@@ -35,25 +35,31 @@ type stuckPods struct {
 // out. A failure does not end the wait, because the user can still delete the pods.
 func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 	r := &t.stuckPods
-	if t.Change.Action == decide.Await || time.Since(r.looked) < lookEvery {
+	// The pods of a StatefulSet that the component only waits for are not ours to delete.
+	if t.Change.Action == decide.Await || time.Since(r.lastRead) < readPodsEvery {
 		return
 	}
 	if !statefulSetOf(t.last).mayBeStuck() {
+		// Earlier advice is out of date, for example because the user has deleted the pod.
 		r.advice, r.forbidden = nil, false
 		return
 	}
 	if r.forbidden {
 		return
 	}
+
 	ctx, cancel := context.WithDeadline(ctx, t.Deadline)
 	defer cancel()
-	r.looked, r.advice = time.Now(), nil
+	r.lastRead, r.advice = time.Now(), nil
 	pods, err := w.readStuck(ctx, t)
 	if isForbidden(err) {
 		r.forbidden = true
-		r.advise("The provider has no permission to look for pods of a superseded revision. If one is not ready, delete it:",
-			t.Change.ID.Namespace, "NAME")
+		r.advise(
+			"The provider has no permission to look for pods of a superseded revision. If one is not ready, delete it:",
+			t.Change.ID.Namespace, "NAME",
+		)
 	}
+
 	for _, pod := range pods {
 		if !slices.Contains(r.deleted, pod.Name) {
 			w.deleteStuck(ctx, t, pod)
@@ -61,16 +67,22 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 	}
 }
 
-// Unblock is for the seconds that a rollback has after Ctrl-C. Other objects recover by themselves, but a StatefulSet
-// stays down until its stuck pod is deleted. If the time does not suffice, [Target.StuckLines] has the command.
+// Unblock deletes stuck pods in the seconds that a rollback has after Ctrl-C. Other objects recover by themselves,
+// but a StatefulSet stays down until its stuck pod is deleted. If the time does not suffice, [Target.StuckLines] has
+// the command.
 func (w *Waiter) Unblock(ctx context.Context, targets []*Target) {
-	sets := slices.DeleteFunc(slices.Clone(targets), func(t *Target) bool { return t.IsReady() || t.Change.ID.GroupKind() != object.StatefulSetKind })
+	sets := slices.DeleteFunc(slices.Clone(targets), func(t *Target) bool {
+		return t.IsReady() || t.Change.ID.GroupKind() != object.StatefulSetKind
+	})
 	_ = w.Await(ctx, sets, Options{OutwaitFailures: true}) // The targets have the result.
+
 	for _, t := range sets {
 		set := statefulSetOf(t.last)
+		// Until the controller has seen the rollback, the status cannot rule out a stuck pod.
 		mayBeBlocked := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation
 		if r := &t.stuckPods; mayBeBlocked && len(r.deleted) == 0 && len(r.advice) == 0 {
-			r.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:", t.Change.ID.Namespace, "NAME")
+			r.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:",
+				t.Change.ID.Namespace, "NAME")
 		}
 	}
 }
@@ -78,13 +90,14 @@ func (w *Waiter) Unblock(ctx context.Context, targets []*Target) {
 // readStuck returns the stuck pods of a StatefulSet.
 func (w *Waiter) readStuck(ctx context.Context, t *Target) ([]*corev1.Pod, error) {
 	pods, err := diagnosis.ListPods(ctx, w.Access, t.Change.ID.Namespace, diagnosis.SelectorOf(t.last))
-	pods = statefulSetOf(t.last).stuck(pods)
+	pods = statefulSetOf(t.last).stuckAmong(pods)
 	if err != nil || len(pods) == 0 {
 		return nil, err
 	}
+
 	// The watch can lag behind, and the pods may belong to a revision that it has not reported yet.
 	live, err := w.Access.Get(ctx, t.Change.Type, t.Change.ID)
-	return statefulSetOf(live).stuck(pods), err
+	return statefulSetOf(live).stuckAmong(pods), err
 }
 
 // deleteStuck deletes a pod as the user who writes the StatefulSet. The request requires the UID and the
@@ -95,17 +108,20 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 	read.SetName(pod.Name)
 	read.SetUID(pod.UID)
 	read.SetResourceVersion(pod.ResourceVersion)
+
 	r, id := &t.stuckPods, object.ID{Kind: object.PodKind.Kind, Namespace: pod.Namespace, Name: pod.Name}
 	switch err := w.Access.Cluster.DeleteUnchanged(ctx, cluster.PodType, read, cluster.Background); {
 	case err == nil:
 		r.deleted = append(r.deleted, pod.Name)
 		w.Sink.Emit(ctx, progress.PodDeleted(id.String(), t.Change.ID.String()))
 	case ctx.Err() == nil && !cluster.IsGone(err) && cluster.ReasonOf(err) != cluster.Conflict:
+		// The user has to act. That is not so if the pod is gone or has changed, or if the wait has just ended.
 		r.forbidden = isForbidden(err)
 		r.advise(fmt.Sprintf("Pod %s belongs to a superseded revision, and blocks the update. The provider could not delete it: %s. "+
 			"Delete it yourself:",
 			pod.Name, w.Access.ServerText(id, err)), pod.Namespace, pod.Name)
-		w.Sink.Emit(ctx, progress.Waiting("for %s, which the provider could not delete: %s", id, deleteCommand(pod.Namespace, pod.Name)))
+		w.Sink.Emit(ctx, progress.Waiting("for %s, which the provider could not delete: %s",
+			id, deleteCommand(pod.Namespace, pod.Name)))
 	}
 }
 
@@ -113,7 +129,8 @@ func (r *stuckPods) advise(why, namespace, pod string) {
 	r.advice = append(r.advice, "   "+why, "     "+deleteCommand(namespace, pod))
 }
 
-// deleteCommand does not wait, because kubectl can mistake the successor for the pod, and then never ends.
+// deleteCommand returns the command with which the user deletes a pod. It has --wait=false, because kubectl can
+// mistake the new pod of the same name for the deleted one, and then never ends.
 func deleteCommand(namespace, pod string) string {
 	return fmt.Sprintf("kubectl delete pod %s --namespace %s --wait=false", pod, namespace)
 }

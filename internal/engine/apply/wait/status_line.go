@@ -14,7 +14,7 @@ import (
 )
 
 // causeEvery is how often a wait reads the pods that its line on the terminal is about.
-const causeEvery = 2 * lookEvery
+const causeEvery = 2 * readPodsEvery
 
 // statusLine tells a terminal what a wait is waiting for.
 type statusLine struct {
@@ -22,10 +22,10 @@ type statusLine struct {
 	targets []*Target
 	options Options
 	began   time.Time
-	// cause is what kept the pods of subject from running when they were last read.
-	subject *Target
-	cause   string
-	read    time.Time
+	// subject is the target that the line names. cause is what kept its pods from running at lastRead.
+	subject  *Target
+	cause    string
+	lastRead time.Time
 }
 
 // tell emits the status of the wait. It reads pods only if a terminal is about to show them.
@@ -37,28 +37,37 @@ func (l *statusLine) tell(ctx context.Context) {
 	if len(unready) == 0 {
 		return
 	}
+
 	first := unready[0]
 	if first != l.subject {
-		l.subject, l.cause, l.read = first, "", time.Time{}
+		l.subject, l.cause, l.lastRead = first, "", time.Time{}
 	}
-	if time.Since(l.began) >= progress.Silence-causeEvery && time.Since(l.read) >= causeEvery {
-		brief, cancel := context.WithTimeout(ctx, lookEvery)
+
+	// A terminal shows a wait only after progress.Silence. The reads start just early enough for its first line.
+	if time.Since(l.began) >= progress.Silence-causeEvery && time.Since(l.lastRead) >= causeEvery {
+		brief, cancel := context.WithTimeout(ctx, readPodsEvery)
 		defer cancel()
+		// A read that has timed out finds no pods, and must not erase the known cause.
 		if pods := newPods(brief, l.waiter.Access, first); brief.Err() == nil {
 			l.cause = diagnosis.PodCause(pods)
 		}
-		l.read = time.Now()
+		l.lastRead = time.Now()
 	}
+
 	reason := cmp.Or(l.cause, strings.TrimSuffix(first.Result.Message, "."))
-	l.waiter.Sink.Emit(ctx, progress.Pending("%s. %s: %s", position(l.options, len(l.targets), len(unready)), first.Change.ID, reason))
+	l.waiter.Sink.Emit(ctx, progress.Pending("%s. %s: %s",
+		position(l.options, len(l.targets), len(unready)), first.Change.ID, reason))
 }
 
 // position says how far a wait has come.
 func position(options Options, targets, unready int) string {
 	wave := options.Wave
 	if wave.Event != "" {
+		// This is a Helm hook.
 		return "waiting for the " + wave.String()
 	}
+
+	// Objects of the wave that are neither targets nor left to later steps count as ready.
 	total := max(wave.Objects, targets+options.Later)
 	text := fmt.Sprintf("%d of %s ready", total-options.Later-unready, phrase.Counted(total, "object", "objects"))
 	switch {

@@ -30,33 +30,39 @@ func statefulSetOf(live *unstructured.Unstructured) *statefulSet {
 
 // mayBeStuck reports whether the status leaves room for a stuck pod. Only then are the pods worth reading.
 func (s *statefulSet) mayBeStuck() bool {
-	now := s.Status
+	reported := s.Status
+	// With OnDelete, the user decides when a pod is replaced.
 	rolls := s.Spec.UpdateStrategy.Type == appsv1.RollingUpdateStatefulSetStrategyType && s.DeletionTimestamp == nil
-	if !rolls || now.ObservedGeneration < s.Generation || now.ReadyReplicas >= now.Replicas {
+	if !rolls || reported.ObservedGeneration < s.Generation || reported.ReadyReplicas >= reported.Replicas {
+		// Besides, an outdated status does not name the latest revision, and a ready pod is never stuck.
 		return false
 	}
-	others := now.Replicas - now.UpdatedReplicas
-	if now.CurrentRevision != now.UpdateRevision && now.ReadyReplicas > 0 {
-		others -= now.CurrentReplicas
+
+	// Count the pods whose revision may be abandoned. That excludes the update revision, and also the current one as
+	// long as any pod is ready. If both are the same, their pods must not be subtracted twice.
+	suspects := reported.Replicas - reported.UpdatedReplicas
+	if reported.CurrentRevision != reported.UpdateRevision && reported.ReadyReplicas > 0 {
+		suspects -= reported.CurrentReplicas
 	}
-	return others > 0
+	return suspects > 0
 }
 
-// stuck returns the unready pods of revisions that were superseded before they were rolled out.
+// stuckAmong returns the unready pods of revisions that were superseded before they were rolled out.
 //
 // A StatefulSet updates a pod only when that pod is ready. So the pod of a bad revision stays after a
 // correction or a rollback, until somebody deletes it.
-func (s *statefulSet) stuck(pods []*corev1.Pod) []*corev1.Pod {
+func (s *statefulSet) stuckAmong(pods []*corev1.Pod) []*corev1.Pod {
 	if !s.mayBeStuck() {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
-		return !s.updates(pod) || pod.DeletionTimestamp != nil || status.IsPodReady(pod) || !s.hasAbandoned(pod)
+		return !s.mayUpdate(pod) || pod.DeletionTimestamp != nil || status.IsPodReady(pod) || !s.hasAbandoned(pod)
 	})
 }
 
-// updates reports whether the StatefulSet controls a pod, and its partition includes the pod.
-func (s *statefulSet) updates(pod *corev1.Pod) bool {
+// mayUpdate reports whether the StatefulSet controls a pod, and its partition includes the pod. A partition counts
+// from the first ordinal.
+func (s *statefulSet) mayUpdate(pod *corev1.Pod) bool {
 	first := 0
 	if s.Spec.Ordinals != nil {
 		first = int(s.Spec.Ordinals.Start)
@@ -64,6 +70,7 @@ func (s *statefulSet) updates(pod *corev1.Pod) bool {
 	if rolling := s.Spec.UpdateStrategy.RollingUpdate; rolling != nil && rolling.Partition != nil {
 		first += int(*rolling.Partition)
 	}
+
 	ordinal, err := strconv.Atoi(strings.TrimPrefix(pod.Name, s.Name+"-"))
 	return err == nil && ordinal >= first && metav1.IsControlledBy(pod, s)
 }
@@ -72,12 +79,14 @@ func (s *statefulSet) updates(pod *corev1.Pod) bool {
 func (s *statefulSet) hasAbandoned(pod *corev1.Pod) bool {
 	switch pod.Labels[appsv1.StatefulSetRevisionLabel] {
 	case "", s.Status.UpdateRevision:
+		// The revision is unknown, or a new pod would get the same one.
 		return false
 	case s.Status.CurrentRevision:
 		// The first revision is the current one even if it has never worked. A pod of a revision that has
 		// worked may be recovering its data, so nothing that runs is interrupted.
 		return s.Status.ReadyReplicas == 0 && !runsContainers(pod)
 	}
+	// The pod is from an update in between, such as the one with a wrong image that the user has now corrected.
 	return true
 }
 

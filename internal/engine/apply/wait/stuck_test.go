@@ -74,7 +74,7 @@ func TestStuckPods(t *testing.T) {
 		for _, change := range c.changes {
 			change(set, pod)
 		}
-		if got := len(set.stuck([]*corev1.Pod{pod})) == 1; got != c.want {
+		if got := len(set.stuckAmong([]*corev1.Pod{pod})) == 1; got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}

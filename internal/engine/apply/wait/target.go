@@ -23,20 +23,24 @@ type Target struct {
 	// Deadline is when the object has to be ready.
 	Deadline time.Time
 
+	// last is the version that was seen last; nil if there is none.
 	last  *unstructured.Unstructured
 	hints status.Hints
-	// earlier is the failure that the object had before the apply, which may bring the correction.
-	earlier status.Failure
-	// fresh, written and newSpec report whether the object gets a grace for its first condition, for a renewed
-	// status, and for a status about its new spec. It lasts until graceEnd.
-	fresh, written, newSpec bool
-	graceEnd                time.Time
+	// earlierFailure is the failure that the object had before the apply, which may bring the correction.
+	earlierFailure status.Failure
+
+	// These are the reasons for a grace period, which lasts until graceEnd. The controller may still set the first
+	// condition of a new object, renew the status after a write, or report on a new spec.
+	expectsCondition, written, newSpec bool
+	graceEnd                           time.Time
+
 	// seen reports whether the watch has found the object. vanished counts how often others deleted it.
 	seen     bool
 	vanished int
 	// labelOverwritten means that admission or a controller has replaced the ownership label, so that only a watch
 	// by name finds the object.
 	labelOverwritten bool
+
 	// lastPods describes the pods of a Job as they were last seen with a log.
 	lastPods []string
 	// stuckPods concerns only StatefulSets.
@@ -46,23 +50,28 @@ type Target struct {
 
 // Target returns the target for an object that was just applied. live is nil if an object of somebody
 // else does not exist. The target is usable even with an error, which is about a storage class.
-func (w *Waiter) Target(ctx context.Context, change *decide.Change, live *unstructured.Unstructured) (t *Target, err error) {
+func (w *Waiter) Target(
+	ctx context.Context, change *decide.Change, live *unstructured.Unstructured,
+) (t *Target, err error) {
 	t = &Target{Change: change, Result: absent, Deadline: w.Budget.Deadline()}
 	if own := change.Policies.ReadyTimeout; own > 0 {
+		// The annotation ready-timeout replaces the deadline of the apply, and counts from now.
 		t.Deadline = w.Access.Now().Add(own)
 	}
 	t.hints = w.Access.Hints(cmp.Or(live, change.Object), change.Policies.StatusHints)
 	if live == nil {
 		return t, nil
 	}
+
 	if !t.isAwaitedOrPatched() {
 		t.hints.BindsLate, err = diagnosis.BindsLate(ctx, w.Access, live)
 		t.labelOverwritten = w.Access.OwnerLabels().OwnerOf(live).Hash != w.Owner.Hash
 	}
-	t.UID, t.fresh = live.GetUID(), w.expectsConditions(ctx, t, live)
+
+	t.UID, t.expectsCondition = live.GetUID(), w.expectsConditions(ctx, t, live)
 	t.written = change.Action != decide.Keep && change.Action != decide.Await
 	t.newSpec = t.written && hasNewSpec(change.Live, live)
-	t.earlier = status.RecoverableFailure(change.Live, t.hints)
+	t.earlierFailure = status.RecoverableFailure(change.Live, t.hints)
 	t.update(live)
 	return t, err
 }
@@ -81,8 +90,9 @@ func (t *Target) isAwaitedOrPatched() bool {
 // absent is the status of an object of somebody else that does not exist.
 var absent = status.Result{State: status.InProgress, Message: "it does not exist yet"}
 
-// RequiredOfHook reports whether the next hook waits until this one is ready. Helm waits only for Jobs
-// and Pods, so other objects may need later hooks. Types and conditions of the user count as well.
+// RequiredOfHook reports whether the next hook waits until this one is ready. Helm waits only for Jobs and Pods, so
+// other objects may need later hooks to become ready. The provider also waits for CRDs and APIServices, and for
+// objects with a readiness rule of the user.
 func RequiredOfHook(hook *decide.Change) bool {
 	return hook.IsTask() || object.BringsTypes(hook.ID) || hasReadinessRule(hook.Policies.StatusHints)
 }

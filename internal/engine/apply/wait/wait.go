@@ -155,7 +155,7 @@ func (w *Waiter) follow(
 ) error {
 	logTicker := time.NewTicker(reportEvery)
 	defer logTicker.Stop()
-	podTicker := time.NewTicker(lookEvery / 2)
+	podTicker := time.NewTicker(readPodsEvery / 2)
 	defer podTicker.Stop()
 
 	for timedOut := false; len(pending) > 0; {
@@ -178,7 +178,7 @@ func (w *Waiter) follow(
 			}
 			// Reading the pods can take longer than the interval. Without a reset, the next tick would be due at
 			// once, and hold up the events.
-			podTicker.Reset(lookEvery / 2)
+			podTicker.Reset(readPodsEvery / 2)
 
 		case <-due:
 			timedOut = true

@@ -89,7 +89,7 @@ func TestASlowLookLeavesTimeForTheWatch(t *testing.T) {
 		events, looks := make(chan cluster.Event, cap(arriving)), 0
 		slowLook := func() {
 			looks++
-			time.Sleep(lookEvery) // The clock is simulated.
+			time.Sleep(readPodsEvery) // The clock is simulated.
 			for event := range arriving {
 				events <- event
 			}

@@ -25,12 +25,18 @@ type PatchLog interface {
 
 // Patch waits until an object of somebody else exists, and sets its fields. It stores their former values
 // before it writes. Without content, it takes back the previous patch. It is not safe for concurrent use.
-func (w *Writer) Patch(ctx context.Context, change *decide.Change, content map[string]any, log PatchLog) (*unstructured.Unstructured, error) {
+func (w *Writer) Patch(
+	ctx context.Context, change *decide.Change, content map[string]any, log PatchLog,
+) (*unstructured.Unstructured, error) {
+	// Each attempt reads the object again, so a conflict with another writer is worth repeating.
 	retries := w.retryPolicy(change)
 	retries[cluster.Conflict] = cluster.UntilDeadline
 	if content != nil {
-		retries[cluster.NotFound], retries[cluster.NamespaceMissing] = cluster.UntilDeadline, cluster.UntilDeadline
+		// The owner of the object may still create it. A patch that is only taken back has nothing to wait for.
+		retries[cluster.NotFound], retries[cluster.NamespaceMissing] =
+			cluster.UntilDeadline, cluster.UntilDeadline
 	}
+
 	written, err := w.Budget.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) {
 		live, err := w.Access.Cluster.Get(ctx, change.Type, change.ID.Namespace, change.ID.Name)
 		if err != nil {
@@ -41,28 +47,43 @@ func (w *Writer) Patch(ctx context.Context, change *decide.Change, content map[s
 			return nil, err
 		}
 		change.Live = live
+
+		// Pending takes back both the previous patch and this one, so the record is right whether or not the write
+		// arrives.
 		log.SetUndo(change.ID, prepared.Pending)
 		if err := log.SaveWithRetries(ctx, w.Budget); err != nil {
-			// A conflict of the record is not one of the object, and must not be repeated.
-			return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Previous values cannot be stored",
+			// Only the text of the error is kept. Otherwise, a conflict of the record would be retried like one of
+			// the object.
+			return nil, &fault.ObjectError{
+				ID:     change.ID,
+				Origin: change.Origin,
+				Title:  "Previous values cannot be stored",
 				Err:    errors.New(err.Error()),
-				Advice: "Run terraform apply again. The object was not changed."}
+				Advice: "Run terraform apply again. The object was not changed.",
+			}
 		}
+
 		written, err := prepared.Send(ctx)
 		if err == nil {
 			log.SetUndo(change.ID, prepared.Undo)
 		}
 		return written, err
 	})
+
 	switch reason := cluster.ReasonOf(err); {
 	case err == nil:
 		return written, nil
 	case reason != cluster.NotFound && reason != cluster.NamespaceMissing:
 		return nil, w.writeError(change, err)
 	case content == nil:
+		// The object is gone, and the patch with it.
 		return nil, nil
 	}
-	return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Object to patch does not exist",
+	return nil, &fault.ObjectError{
+		ID:     change.ID,
+		Origin: change.Origin,
+		Title:  "Object to patch does not exist",
 		Err:    errors.New("it has not appeared within ready_timeout, and a patch never creates its object"),
-		Advice: "Check its name and namespace. If another resource creates it, add that resource to depends_on."}
+		Advice: "Check its name and namespace. If another resource creates it, add that resource to depends_on.",
+	}
 }

@@ -18,6 +18,7 @@ func (w *Writer) Read(ctx context.Context, change *decide.Change) error {
 		change.Unreadable, change.Action = false, decide.Patch // [Writer.Patch] reads the object.
 		return nil
 	}
+
 	if err := w.decideAgain(ctx, change); err != nil {
 		return err
 	}
@@ -25,11 +26,13 @@ func (w *Writer) Read(ctx context.Context, change *decide.Change) error {
 	return nil
 }
 
-// get reads an object. For a custom type, it has the same retry policy as a write.
+// get reads an object; nil if it does not exist. A custom type has the same retry policy as a write, because its
+// conversion webhook or its own API server may still be starting.
 func (w *Writer) get(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
 	if object.IsBuiltin(change.ID.Group) {
 		return w.Access.Get(ctx, change.Type, change.ID)
 	}
+
 	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (live *unstructured.Unstructured, err error) {
 		err = observe.Within(ctx, w.Access, change.Type.GVK, w.Access.ReadTimeout, func(ctx context.Context) error {
 			live, err = w.Access.Get(ctx, change.Type, change.ID)
@@ -38,9 +41,13 @@ func (w *Writer) get(ctx context.Context, change *decide.Change) (*unstructured.
 		return live, err
 	})
 	if observe.IsUnreadable(change.ID.GroupKind(), err) {
-		return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Object cannot be read",
+		return nil, &fault.ObjectError{
+			ID:     change.ID,
+			Origin: change.Origin,
+			Title:  "Object cannot be read",
 			Err:    &fault.ServerError{Text: w.Access.ServerText(change.ID, err), Cause: err},
-			Advice: "Repair the operator that serves its kind. Then run terraform apply again."}
+			Advice: "Repair the operator that serves its kind. Then run terraform apply again.",
+		}
 	}
 	return live, err
 }

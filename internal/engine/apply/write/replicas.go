@@ -12,20 +12,25 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// ApplyExceptReplicas is [Writer.Apply] for a workload that keeps its live replicas until [Writer.Scale]. The change
-// does not go on ignoring them, so a refresh finds the difference if the apply ends in between.
-func (w *Writer) ApplyExceptReplicas(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
+// ApplyExceptReplicas is [Writer.Apply] for a workload that keeps its live replicas until [Writer.Scale]. Only a
+// copy of the change ignores them, so a refresh finds the difference if the apply ends in between.
+func (w *Writer) ApplyExceptReplicas(
+	ctx context.Context, change *decide.Change,
+) (*unstructured.Unstructured, error) {
 	want := *change.Want
 	want.Ignored = append(slices.Clip(want.Ignored), object.Replicas)
-	// A recreation also sends ignored fields.
+
+	// A recreation also sends ignored fields, so the manifest itself gets the live replicas.
 	running, _ := object.ReplicasOf(change.Live.Object)
 	want.Object = want.Object.DeepCopy()
 	jsonvalue.PutValueAt(want.Object.Object, object.Replicas, running)
+
 	partial := *change
 	partial.Want = &want
 	if err := send.FindIgnored(ctx, w.Access, &partial); err != nil {
 		return nil, err
 	}
+
 	written, err := w.Apply(ctx, &partial)
 	change.Action = partial.Action
 	change.Live = partial.Live
@@ -34,7 +39,9 @@ func (w *Writer) ApplyExceptReplicas(ctx context.Context, change *decide.Change)
 
 // Scale sets only the replicas of a workload, so it resets no edit that a hook has made since the update.
 // It returns nil if the workload has these replicas already, or if others have deleted or replaced it.
-func (w *Writer) Scale(ctx context.Context, change *decide.Change, replicas int64) (*unstructured.Unstructured, error) {
+func (w *Writer) Scale(
+	ctx context.Context, change *decide.Change, replicas int64,
+) (*unstructured.Unstructured, error) {
 	sent := false // A request can succeed although its answer is lost.
 	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 		live, err := w.Access.Get(ctx, change.Type, change.ID)
@@ -44,6 +51,7 @@ func (w *Writer) Scale(ctx context.Context, change *decide.Change, replicas int6
 		if running, set := object.ReplicasOf(live.Object); !set || running == replicas {
 			return live, nil
 		}
+
 		sent = true
 		if err := w.Access.Cluster.SetField(ctx, change.Type, live, replicas, "spec", "replicas"); err != nil {
 			return nil, err

@@ -18,9 +18,12 @@ const settlingGrace = 5 * time.Second
 // little later than its CRD exists.
 func (w *Writer) retryPolicy(change *decide.Change) cluster.RetryPolicy {
 	retries := cluster.RetryPolicy{
-		cluster.Webhook: w.Access.WebhookGrace, cluster.Transient: cluster.UntilDeadline,
-		cluster.NotServed: settlingGrace, cluster.Unreachable: w.Access.Outage,
+		cluster.Webhook:     w.Access.WebhookGrace,
+		cluster.Transient:   cluster.UntilDeadline,
+		cluster.NotServed:   settlingGrace,
+		cluster.Unreachable: w.Access.Outage,
 	}
+
 	if w.Webhooks || w.Peers.Applying.Load() > 1 {
 		// This component, or another one that is being applied, may start the pods of the webhook.
 		retries[cluster.Webhook] = cluster.UntilDeadline
@@ -30,10 +33,11 @@ func (w *Writer) retryPolicy(change *decide.Change) cluster.RetryPolicy {
 		retries[cluster.NotServed] = cluster.UntilDeadline
 	}
 	if change.CRDChanges {
+		// The API server may still validate the object with the former schema of its CRD.
 		retries[cluster.Invalid] = settlingGrace
 	}
 	if change.NeedsFirst != nil {
-		// Admission reads the other object from a cache.
+		// The object needs an earlier one, as a binding needs its role. Admission reads that one from a cache.
 		retries[cluster.Denied] = settlingGrace
 		if change.NeedsFirst.GroupKind() == cluster.ServiceType.GVK.GroupKind() {
 			// A quota may still count the load balancer that this Service gives up.
@@ -57,6 +61,7 @@ func (w *Writer) retryPolicyAfterDeletion(change *decide.Change) cluster.RetryPo
 // HasWebhooks reports whether objects configure the admission or the conversion of other objects.
 func HasWebhooks(changes []*decide.Change) bool {
 	return slices.ContainsFunc(changes, func(change *decide.Change) bool {
-		return change.ID.Group == "admissionregistration.k8s.io" || change.ID.GroupKind() == crd.Kind && crd.HasConversionWebhook(change.Object)
+		return change.ID.Group == "admissionregistration.k8s.io" ||
+			change.ID.GroupKind() == crd.Kind && crd.HasConversionWebhook(change.Object)
 	})
 }

@@ -14,10 +14,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
 
-// isForeign reports whether templates ask for an object of somebody else. A failed rendering has no objects. But
-// charts name theirs after the release.
+// isForeign reports whether templates ask for an object of somebody else. A failed rendering has no objects to
+// compare with. But charts name theirs after the release, such as "shop" or "shop-db" for the release "shop".
 func (t trial) isForeign(q lookup.Query) bool {
-	c := t.of.Component
+	c := t.current.Component
 	return q.Namespace != c.ObjectNamespace() || !strings.HasPrefix(q.Name+"-", c.ReleaseName()+"-")
 }
 
@@ -25,17 +25,21 @@ func (t trial) isForeign(q lookup.Query) bool {
 // password or an optional certificate, and then misses a required value, would only fail later with render_at_apply.
 func (t trial) mayLackObject(ctx context.Context, files fs.FS, missed []lookup.Query, failure error) bool {
 	foreign := slices.DeleteFunc(slices.Clone(missed), func(q lookup.Query) bool {
-		own := t.of.Baseline.Item(forecast.IDOf(q))
+		// The inventory also knows those of the component's objects that are not named after the release.
+		own := t.current.Baseline.Item(forecast.IDOf(q))
 		return !t.isForeign(q) || own != nil && !own.OwnedByOthers
 	})
+
+	// A missing object of somebody else is the likely cause, unless the failing line only demands a value.
 	if len(foreign) == 0 || !requiresValue(failingLine(files, failure)) {
 		return len(foreign) > 0
 	}
-	// Some charts require a password only if they find no Secret.
+
+	// Some charts require a password only if they find no Secret. So the trial pretends that the objects exist.
 	t.future.Assumed = foreign
 	_, withObjects := t.render(ctx)
 	t.future.Assumed = nil
-	return !isSame(withObjects, failure)
+	return !isSameError(withObjects, failure)
 }
 
 // requiresValue reports whether a line of a template checks the values, and nothing that a lookup may have returned.
@@ -44,8 +48,10 @@ func requiresValue(line string) bool {
 }
 
 var (
+	// requiredValue matches a line such as {{ required "set a host" .Values.host }}.
 	requiredValue = regexp.MustCompile(`\brequired\b.*\.Values\b|\.Values\b.*\brequired\b`)
-	lookupResult  = regexp.MustCompile(`\blookup\b|\binclude\b|\$\w`)
+	// lookupResult matches what can hold the result of a lookup: the call itself, a named template, or a variable.
+	lookupResult = regexp.MustCompile(`\blookup\b|\binclude\b|\$\w`)
 	// position matches the file and the line in an error of Helm, which begin with the name of the chart.
 	position = regexp.MustCompile(`[^\s():/]+/([^\s():]+):(\d+)`)
 )
@@ -61,10 +67,12 @@ func failingLine(files fs.FS, failure error) string {
 	if at == nil {
 		return ""
 	}
+
 	text, err := fs.ReadFile(files, about.Origin.File)
 	if err != nil {
 		text, _ = fs.ReadFile(files, at[1]) // The origin of an inline file is not its path.
 	}
+
 	lines := strings.Split(string(text), "\n")
 	if number, _ := strconv.Atoi(at[2]); number >= 1 && number <= len(lines) {
 		return lines[number-1]

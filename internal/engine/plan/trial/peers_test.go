@@ -35,7 +35,7 @@ func TestPeersMayBring(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tried := trial{future: &desired.Future{Effects: forecast.Effects{c.peer}}}
-			tried.of.Component = component.Component{Namespace: "prod", Name: "shop"}
+			tried.current.Component = component.Component{Namespace: "prod", Name: "shop"}
 			if got := tried.peersMayBring(c.apis, c.missed); got != c.want {
 				t.Errorf("got %v, want %v", got, c.want)
 			}
@@ -46,7 +46,7 @@ func TestPeersMayBring(t *testing.T) {
 func TestMayChange(t *testing.T) {
 	id := func(name string) object.ID { return object.ID{Kind: "Secret", Namespace: "prod", Name: name} }
 	pc := &peerCheck{}
-	pc.of.Desired.Rendered = &desired.Rendered{Wants: []*component.Want{{ID: id("own")}}, Missed: []object.ID{id("own"), id("absent")}}
+	pc.current.Desired.Rendered = &desired.Rendered{Wants: []*component.Want{{ID: id("own")}}, Missed: []object.ID{id("own"), id("absent")}}
 	peer := forecast.Effect{Guessed: true, Unknown: true, Inventory: []object.ID{id("theirs")}}
 	for name, c := range map[string]struct {
 		asked string

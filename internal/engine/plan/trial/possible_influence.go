@@ -10,14 +10,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
 
-// possibleInfluence returns what a component without any known objects may do to those of a plan; nil for nothing. An example is
-// a component whose chart version is unknown until the apply: it may install any CRD. The result names no changed
-// object, because a mere possibility excuses no error.
+// possibleInfluence returns what a component without any known objects may do to those of a plan; nil for nothing.
+// An example is a component whose chart version is unknown until the apply: it may install any CRD. The result
+// names no changed object, because a mere possibility excuses no error.
 func (pc *peerCheck) possibleInfluence(ctx context.Context, t trial) *notice.Influence {
 	unknown := slices.DeleteFunc(slices.Clone(t.future.Effects), func(e forecast.Effect) bool { return !e.Unknown })
-	if len(unknown) == 0 || pc.of.Baseline.IsOffline() {
+	if len(unknown) == 0 || pc.current.Baseline.IsOffline() {
 		return nil
 	}
+
 	var causes []notice.Cause
 	apis := pc.decisiveAPIs(ctx)
 	for _, effect := range unknown {
@@ -26,10 +27,15 @@ func (pc *peerCheck) possibleInfluence(ctx context.Context, t trial) *notice.Inf
 		}
 		for _, query := range pc.queries {
 			if pc.mayChange(query, effect) {
-				causes = append(causes, notice.Cause{What: forecast.IDOf(query).String(), Component: effect.Component, Does: "may write"})
+				causes = append(causes, notice.Cause{
+					What:      forecast.IDOf(query).String(),
+					Component: effect.Component,
+					Does:      "may write",
+				})
 			}
 		}
 	}
+
 	if len(causes) == 0 {
 		return nil
 	}
@@ -39,7 +45,8 @@ func (pc *peerCheck) possibleInfluence(ctx context.Context, t trial) *notice.Inf
 // decisiveAPIs returns the API versions that a new component asks for and the cluster lacks, if its objects differ
 // with them. A chart that only mentions such a kind in its notes keeps its exact plan.
 func (pc *peerCheck) decisiveAPIs(ctx context.Context) []string {
-	if !pc.of.Baseline.IsCreate() {
+	if !pc.current.Baseline.IsCreate() {
+		// An update keeps the kinds of its refresh.
 		return nil
 	}
 	t, apis := pc.installableAPIs(ctx)
@@ -53,7 +60,7 @@ func (pc *peerCheck) decisiveAPIs(ctx context.Context) []string {
 // create an object that is missing, or update one of its own. It does not write an object of this component, such as
 // the Secret in which a chart looks for its password.
 func (pc *peerCheck) mayChange(query lookup.Query, unknown forecast.Effect) bool {
-	id, rendered := forecast.IDOf(query), pc.of.Desired.Rendered
+	id, rendered := forecast.IDOf(query), pc.current.Desired.Rendered
 	if slices.ContainsFunc(rendered.Wants, func(own *component.Want) bool { return own.ID == id }) {
 		return false
 	}

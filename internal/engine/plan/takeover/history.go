@@ -19,12 +19,14 @@ import (
 // helmHistory is the history of a Helm release, with the objects of its revisions.
 type helmHistory struct {
 	*release.History
+	// component stands in for the configuration, with the namespace of the release as its target.
 	component component.Component
 	// revisions begin with the newest.
 	revisions []*helmRevision
 }
 
-// helmRevision has the objects of a revision as a plan shows them: without the namespaces that only the cluster knows.
+// helmRevision has the objects of a revision as a plan shows them: without the namespaces that only the cluster
+// knows.
 type helmRevision struct {
 	rendered *desired.Rendered
 	planned  preview.Planned
@@ -32,13 +34,20 @@ type helmRevision struct {
 
 // readHistory parses the manifests of a release. Only those of the newest revision must be readable.
 func readHistory(s *session.Access, id component.Identity, found *release.History) (*helmHistory, error) {
-	h := &helmHistory{History: found, component: component.Component{
-		Namespace: id.Namespace, Name: id.Name, Content: component.Content{
-			TargetNamespace: found.Namespace, Defaults: component.Defaults{Delete: component.DeleteDelete},
+	h := &helmHistory{
+		History: found,
+		component: component.Component{
+			Namespace: id.Namespace,
+			Name:      id.Name,
+			Content: component.Content{
+				TargetNamespace: found.Namespace,
+				Defaults:        component.Defaults{Delete: component.DeleteDelete},
+			},
 		},
-	}}
+	}
+
 	for _, r := range append([]*release.Release{found.Release}, found.Earlier...) {
-		if revision, err := h.read(s, r); err == nil {
+		if revision, err := h.readRevision(s, r); err == nil {
 			h.revisions = append(h.revisions, revision)
 		} else if r == found.Release {
 			return nil, err
@@ -47,26 +56,41 @@ func readHistory(s *session.Access, id component.Identity, found *release.Histor
 	return h, nil
 }
 
-// isInstall reports whether the newest revision counts as an installation.
+// isInstall reports whether the newest revision counts as an installation. A later revision than the first does,
+// too, if none has succeeded yet.
 func (h *helmHistory) isInstall() bool { return !h.WasDeployed || h.Revision == 1 }
 
-// read returns the objects of one revision. It ignores violations of the rules for components, which
+// readRevision returns the objects of one revision. It ignores violations of the rules for components, which
 // the plan reports for the chart.
-func (h *helmHistory) read(s *session.Access, r *release.Release) (*helmRevision, error) {
+func (h *helmHistory) readRevision(s *session.Access, r *release.Release) (*helmRevision, error) {
 	output, err := helm.StoredRelease{
-		Chart: r.Chart, Version: r.ChartVersion, Manifest: r.Manifest, Hooks: r.Hooks, CRDs: r.CRDs,
+		Chart:    r.Chart,
+		Version:  r.ChartVersion,
+		Manifest: r.Manifest,
+		Hooks:    r.Hooks,
+		CRDs:     r.CRDs,
 	}.Render(spec.Input{
-		Release:          spec.Release{Name: h.Name, Namespace: h.Namespace, Revision: r.Revision, IsInstall: h.isInstall()},
+		Release: spec.Release{
+			Name:      h.Name,
+			Namespace: h.Namespace,
+			Revision:  r.Revision,
+			IsInstall: h.isInstall(),
+		},
 		AnnotationPrefix: s.Options.AnnotationPrefix,
 	})
+	// With an output, err is only about single manifests, and the others can still be used.
 	if output == nil {
 		return nil, fault.ComponentErrorf("The Helm release cannot be read", "Release %s: %w", r, err)
 	}
+
+	// Flux adds labels that the chart does not render. They would look like a change of each object.
 	for _, manifest := range output.All() {
 		release.DropFluxLabels(manifest.Object)
 	}
+
 	rendered, _ := desired.FromManifests(s, h.component, output)
 	rendered = rendered.WithAutoscalers(h.component.ObjectNamespace())
+
 	planned, err := preview.ValuesOf(rendered, int64(r.Revision), nil, display.Masker{Key: h.Key})
 	return &helmRevision{rendered: rendered, planned: planned}, err
 }
@@ -86,14 +110,15 @@ func (h *helmHistory) wants() []*component.Want {
 // crds says for each key whether the newest revision with that object has it in the folder crds/.
 func (h *helmHistory) crds() map[string]bool {
 	inFolder := map[string]bool{}
+	// The oldest revision comes first, so that newer ones overwrite its answer.
 	for _, want := range slices.Backward(h.wants()) {
 		inFolder[want.Key] = want.Origin.Folder == object.ChartCRDs
 	}
 	return inFolder
 }
 
-// noteSecrets keeps the secrets in the Secrets of all revisions out of messages. It returns a search for
-// them and for all values, because Helm does not say which values are sensitive.
+// noteSecrets keeps the secrets in the Secrets of all revisions out of messages. It returns a redactor for them and
+// for all values, because Helm does not say which values are sensitive.
 func (h *helmHistory) noteSecrets(s *session.Access) *redact.Redactor {
 	hidden := redact.New()
 	hidden.Allow(h.component.Namespace, h.component.Name)
@@ -101,6 +126,7 @@ func (h *helmHistory) noteSecrets(s *session.Access) *redact.Redactor {
 	for _, earlier := range h.Earlier {
 		hidden.AddChoices(earlier.Values)
 	}
+
 	var keys []string
 	for _, revision := range h.revisions {
 		keys = append(keys, revision.planned.Keys()...)

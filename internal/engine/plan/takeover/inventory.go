@@ -31,27 +31,38 @@ type helmObject []*helmManifest
 //
 // Helm does not record how far an unfinished revision has come, so a refresh asks the live objects. Plan and
 // apply find its answer in private state, because planned values must not depend on the cluster.
-func (h *helmHistory) inventory(ctx context.Context, s *session.Access, private record.Private) ([]*helmManifest, error) {
+func (h *helmHistory) inventory(
+	ctx context.Context, s *session.Access, private record.Private,
+) ([]*helmManifest, error) {
 	objects, err := h.objects(ctx, s)
 	if err != nil {
 		return nil, err
 	}
+
 	refreshed := private.Items()
-	applied, err := parallel.Map(ctx, s.Options.Workers, objects, func(ctx context.Context, o helmObject) (*helmManifest, error) {
+	applied, err := parallel.Map(ctx, s.Options.Workers, objects, func(
+		ctx context.Context, o helmObject,
+	) (*helmManifest, error) {
 		switch {
-		case len(o) == 1 && h.isCertain(o):
+		case len(o) == 1 && h.surelyBelongs(o):
+			// There is nothing to choose, as for each regular object of a release whose last upgrade has succeeded.
 			return o[0], nil
 		case len(refreshed) > 0:
+			// A refresh has asked the live objects already.
 			return o.asRefreshed(refreshed, private), nil
 		}
+
+		// An object that the user may not read counts as missing.
 		item := record.ItemOf(o[0].Want)
 		live, err := observe.GetItem(ctx, s, &item)
 		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
 			return nil, err
 		}
-		if h.isCertain(o) || h.owns(s, o[0].Want, live) {
+
+		if h.surelyBelongs(o) || h.owns(s, o[0].Want, live) {
 			return o.closestTo(live), nil
 		}
+		// For example, a failed upgrade has ended before it created this object.
 		return nil, nil
 	})
 	return slices.DeleteFunc(applied, func(m *helmManifest) bool { return m == nil }), err
@@ -67,11 +78,13 @@ func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]helmObj
 		if err != nil {
 			return nil, err
 		}
-		replaced := i > 0 && h.Deployed()
+
+		// The newest revision has succeeded, so it has replaced this earlier one.
+		superseded := i > 0 && h.Deployed()
 		for _, want := range wants {
 			at, known := positions[want.ID]
 			switch {
-			case replaced && (known || want.Hook == nil):
+			case superseded && (known || want.Hook == nil):
 				continue
 			case !known:
 				at, positions[want.ID] = len(objects), len(objects)
@@ -86,11 +99,13 @@ func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]helmObj
 	return objects, nil
 }
 
-// isCertain reports whether an object is part of the release, however far Helm has come.
-func (h *helmHistory) isCertain(o helmObject) bool {
+// surelyBelongs reports whether an object is part of the release, however far Helm has come.
+func (h *helmHistory) surelyBelongs(o helmObject) bool {
 	if h.Deployed() {
+		// What the deployed revision lacks is the hook of a failed one, which may never have run.
 		return o[0].helmRevision == h.revisions[0]
 	}
+	// An unfinished upgrade may or may not have created or deleted an object, unless all revisions have it.
 	return len(o) >= len(h.revisions) && !h.mayNotHaveRun(o[0].Want)
 }
 
@@ -102,28 +117,34 @@ func (h *helmHistory) mayNotHaveRun(want *component.Want) bool {
 // owns reports whether a live object, which may be nil, shows that it belongs to the release. Helm puts no
 // ownership labels on hooks.
 func (h *helmHistory) owns(s *session.Access, want *component.Want, live *unstructured.Unstructured) bool {
+	// An object with the ownership labels of a component no longer belongs to Helm.
 	if live == nil || s.OwnerLabels().OwnerOf(live).Hash != "" {
 		return false
 	}
 	if h.mayNotHaveRun(want) {
+		// Only a hook that has visibly failed enters the record, where it is marked to run again.
 		return want.Hook != nil && observe.IsFailedHelmHook(live)
 	}
 	return release.Of(live.GetAnnotations()) == h.String() || (want.Hook != nil && release.IsHook(live))
 }
 
-// closestTo returns the manifest that agrees best with the live object, or the oldest if that is nil.
+// closestTo returns the manifest that agrees best with the live object, and the newest of several such ones. If
+// live is nil, it returns the oldest.
 func (o helmObject) closestTo(live *unstructured.Unstructured) *helmManifest {
 	if live == nil {
 		return o[len(o)-1]
 	}
-	return slices.MaxFunc(o, func(a, b *helmManifest) int { return agreement(a.Object, live) - agreement(b.Object, live) })
+	return slices.MaxFunc(o, func(a, b *helmManifest) int {
+		return agreement(a.Object, live) - agreement(b.Object, live)
+	})
 }
 
 // agreement counts the values of a manifest that the live object has, less those that it lacks.
 func agreement(manifest, live *unstructured.Unstructured) int {
 	count := 0
 	for at, leaf := range jsonvalue.Leaves(manifest.Object) {
-		if value, has := jsonvalue.ValueAt(live.Object, at.Pointer()); has && object.LeafText(value) == object.LeafText(leaf) {
+		if value, has := jsonvalue.ValueAt(live.Object, at.Pointer()); has &&
+			object.LeafText(value) == object.LeafText(leaf) {
 			count++
 		} else {
 			count--
@@ -139,9 +160,12 @@ func (o helmObject) asRefreshed(items map[string]record.PrivateItem, private rec
 		if _, has := items[m.Key]; !has {
 			continue
 		}
-		if m.planned.ManifestDigests[m.Key] == private.ManifestDigests[m.Key] && maps.Equal(m.planned.MaskedValues[m.Key], private.MaskedValues[m.Key]) {
+		// Two revisions that differ only in a secret need the hashes of the masked values to be told apart.
+		if m.planned.ManifestDigests[m.Key] == private.ManifestDigests[m.Key] &&
+			maps.Equal(m.planned.MaskedValues[m.Key], private.MaskedValues[m.Key]) {
 			return m
 		}
+		// If no manifest matches, the oldest one with a listed key is used.
 		listed = m
 	}
 	return listed

@@ -18,8 +18,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// RecordOfRelease converts the records of a Helm release into the record of a component. It returns
-// nil if the release does not exist. The record only exists in memory, with inventory, revision and keyed
+// RecordOfRelease converts the records of a Helm release into the record of a component. It returns nil if the
+// release does not exist, or is uninstalled. The record only exists in memory, with inventory, revision and keyed
 // hashes. Its key derives from the content of Helm's own Secret.
 func RecordOfRelease(
 	ctx context.Context, s *session.Access, id component.Identity, owner component.Owner, private record.Private,
@@ -32,40 +32,66 @@ func RecordOfRelease(
 	if found == nil || found.Uninstalled() {
 		return nil, nil
 	}
+
 	history, err := readHistory(s, id, found)
 	if err != nil {
 		return nil, err
 	}
 	newest := history.revisions[0]
+
 	rec := &record.Record{
-		Namespace: id.Namespace, Name: id.Name, OwnerID: owner.ID, Key: found.Key, Instance: string(uuid.NewUUID()),
-		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1,
-		Installed: found.WasDeployed, Install: history.isInstall(), Chart: true, ChartName: found.Chart,
-		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found.Release, history.wants()),
-		MaskedValues: maps.Clone(newest.planned.MaskedValues), ManifestDigests: map[string]string{},
-		Release: ref, ReleaseValues: desired.ValuesDigest(found.Values), ReleaseDefaults: found.Defaults,
-		ReleaseInput: found.Values, ReleaseSecrets: history.noteSecrets(s), ReleaseByHelm4: found.ByHelm4,
-		ReleaseInstalled: true, ReleaseCRDs: history.crds(),
+		Namespace:        id.Namespace,
+		Name:             id.Name,
+		OwnerID:          owner.ID,
+		Key:              found.Key,
+		Instance:         string(uuid.NewUUID()),
+		Phase:            record.Pending,
+		Reason:           record.StatusHelmRelease,
+		Revision:         int64(found.Revision),
+		Generation:       1,
+		Installed:        found.WasDeployed,
+		Install:          history.isInstall(),
+		Chart:            true,
+		ChartName:        found.Chart,
+		Artifact:         record.Artifact{Revision: found.ChartVersion},
+		Inputs:           inputsOfRelease(found.Release, history.wants()),
+		MaskedValues:     maps.Clone(newest.planned.MaskedValues),
+		ManifestDigests:  map[string]string{},
+		Release:          ref,
+		ReleaseValues:    desired.ValuesDigest(found.Values),
+		ReleaseDefaults:  found.Defaults,
+		ReleaseInput:     found.Values,
+		ReleaseSecrets:   history.noteSecrets(s),
+		ReleaseByHelm4:   found.ByHelm4,
+		ReleaseInstalled: true,
+		ReleaseCRDs:      history.crds(),
 	}
+	// The objects are in another namespace than the component's record.
 	if found.Namespace != id.Namespace {
 		rec.Inputs[component.TargetNamespaceInput] = found.Namespace
 	}
-	// Otherwise, the hooks of an upgrade are due, even if the first apply ends before it comes to them.
+
+	// A generation that differs from that of the hooks begins a new run of them. It stays different after a failed
+	// or pending upgrade. So the hooks of an upgrade are due, even if the first apply ends before it comes to them.
 	if found.Deployed() || !found.WasDeployed {
 		rec.HookRun.Generation = rec.Generation
 	}
+
 	for _, hook := range newest.rendered.Hooks {
 		rec.ManifestDigests[hook.InventoryKey()] = newest.planned.ManifestDigests[hook.InventoryKey()]
 		if !hook.IsHookWithSharedID() {
 			rec.Hooks = append(rec.Hooks, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
 		}
 	}
+
 	manifests, err := history.inventory(ctx, s, private)
 	if err != nil {
 		return nil, err
 	}
 	for _, manifest := range manifests {
 		addHelmObject(rec, manifest)
+		// An unfinished upgrade has not reached this object, so it may still have the values of an earlier
+		// revision.
 		if manifest.Hook == nil && manifest.helmRevision != newest {
 			rec.ReleaseOutdated = true
 		}
@@ -75,28 +101,36 @@ func RecordOfRelease(
 
 // addHelmObject adds an object to the record of a release.
 func addHelmObject(rec *record.Record, m *helmManifest) {
-	item := itemOfRelease(m.Want, record.Stamper{Key: rec.Key, Generation: rec.Generation}, m.planned.Objects[m.Key])
+	item := itemOfRelease(
+		m.Want, record.Stamper{Key: rec.Key, Generation: rec.Generation}, m.planned.Objects[m.Key])
 	item.ElidedHashes = drift.ElidedHashesOfManifest(rec.Key, item, m.Object)
+
 	if m.Hook != nil && !rec.Installed {
 		item.Digest = "" // The hook has failed, and runs again.
 	} else {
 		rec.ManifestDigests[m.Key] = m.planned.ManifestDigests[m.Key]
 	}
+
+	// The record begins with the masked values of the newest revision, but m may be from an earlier one.
 	delete(rec.MaskedValues, m.Key)
 	if masked := m.planned.MaskedValues[m.Key]; masked != nil {
 		rec.MaskedValues[m.Key] = masked
 	}
+
 	rec.Inventory = append(rec.Inventory, item)
 }
 
-// AddRelease tells a takeover that continues what its record does not store, such as the values to mask.
+// AddRelease completes the saved record of an unfinished takeover with what it does not store, such as the values
+// to mask. found is nil if Helm's Secrets are gone.
 func AddRelease(s *session.Access, rec *record.Record, found *release.History) error {
 	if found == nil {
 		return nil
 	}
+
 	history, err := readHistory(s, rec.Identity(s), found)
 	if err == nil {
-		rec.ReleaseSecrets, rec.ReleaseCRDs, rec.ReleaseInstalled = history.noteSecrets(s), history.crds(), !found.Uninstalled()
+		rec.ReleaseSecrets, rec.ReleaseCRDs, rec.ReleaseInstalled =
+			history.noteSecrets(s), history.crds(), !found.Uninstalled()
 	}
 	return err
 }
@@ -106,6 +140,7 @@ func AddRelease(s *session.Access, rec *record.Record, found *release.History) e
 func itemOfRelease(want *component.Want, stamps record.Stamper, stateJSON string) record.Item {
 	item := record.ItemOf(want)
 	item.Planned, item.Phase, item.Digest = stateJSON, record.ItemReady, stamps.Stamp(want)
+
 	switch want.Policies.Reconcile {
 	case component.ReconcileOnce:
 		item.Digest, item.Phase = record.CreateOnceDigest, record.Completed
@@ -118,14 +153,18 @@ func itemOfRelease(want *component.Want, stamps record.Stamper, stateJSON string
 // inputsOfRelease returns the chart and the values of a release as attributes of a component. It
 // leaves out values that occur in a Secret of the release, because state would keep them.
 func inputsOfRelease(found *release.Release, wants []*component.Want) map[string]any {
-	inputs := map[string]any{component.SourceInput: map[string]any{"helm_chart": map[string]any{"name": found.Chart,
-		"version": found.ChartVersion}}}
+	inputs := map[string]any{component.SourceInput: map[string]any{"helm_chart": map[string]any{
+		"name":    found.Chart,
+		"version": found.ChartVersion,
+	}}}
+
 	var secrets strings.Builder
 	for _, want := range wants {
 		for _, content := range object.SecretData(want.Object) {
 			secrets.WriteString(content + "\n")
 		}
 	}
+
 	if values, some := withoutTexts(found.Values, secrets.String()); some && found.Values != nil {
 		inputs["values"] = values
 	}
@@ -143,6 +182,7 @@ func withoutTexts(value any, text string) (rest any, some bool) {
 				remaining[key] = item
 			}
 		}
+		// A map that was empty from the start is a value of its own, such as "resources: {}".
 		return remaining, len(remaining) > 0 || len(v) == 0
 	case []any:
 		return v, !slices.ContainsFunc(v, func(item any) bool { return holdsText(item, text) })

@@ -36,8 +36,8 @@ type item struct {
 	linked bool
 }
 
-// line connects an object with one that it uses. It begins at the one that is applied earlier, so
-// that Mermaid draws the waves from left to right.
+// line connects an object with one that it uses. It begins at the one in the earlier wave, so that Mermaid draws
+// the waves from left to right.
 type line struct{ from, to *item }
 
 // Of returns a Mermaid flowchart of objects as the attribute "objects" has them. If there are too
@@ -48,6 +48,8 @@ func Of(objects map[string]string) (string, error) {
 		return "", err
 	}
 	lines := linesBetween(items)
+
+	// The first readable diagram is the most detailed one. The last grouping has a single node, so it always fits.
 	var text string
 	for _, group := range groupings {
 		c := chart{nodes: map[node][]*item{}, group: group}
@@ -67,15 +69,19 @@ func itemsOf(objects map[string]string) ([]*item, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		i := &item{id: id}
-		// Without details, the attribute has no manifests. The objects are drawn anyway.
+		// Without details, the attribute has no manifests. The objects are drawn anyway, in wave 0 and without
+		// lines.
 		if content, err := object.DecodeCanonical(objects[key]); err == nil {
 			i.content, i.selector, i.podLabels = content, selectorOf(id, content), podLabelsOf(content)
-			policies, _ := component.PoliciesOf(&unstructured.Unstructured{Object: content}, object.AnnotationPrefix, component.Defaults{})
+			policies, _ := component.PoliciesOf(
+				&unstructured.Unstructured{Object: content}, object.AnnotationPrefix, component.Defaults{})
 			i.wave = policies.ApplyOrder
 		}
 		items = append(items, i)
 	}
+
 	slices.SortStableFunc(items, func(a, b *item) int { return cmp.Compare(a.wave, b.wave) })
 	return items, nil
 }
@@ -87,10 +93,12 @@ func linesBetween(items []*item) []line {
 	for _, i := range items {
 		byName[nameOf(i.id.Namespace, reference{i.id.Kind, i.id.Name})] = i
 	}
+
 	var lines []line
 	for _, from := range items {
 		needed := map[*item]bool{}
 		for _, r := range referencesOf(from.content) {
+			// The object is in the same namespace, or has none, as a ClusterRole does.
 			if to := cmp.Or(byName[nameOf(from.id.Namespace, r)], byName[nameOf("", r)]); to != nil {
 				needed[to] = true
 			}
@@ -98,6 +106,7 @@ func linesBetween(items []*item) []line {
 		if len(needed)+len(from.selector) == 0 {
 			continue
 		}
+
 		for _, to := range items {
 			refers := needed[to] || from.selects(to)
 			if to != from && refers {
@@ -121,15 +130,20 @@ type node struct {
 
 // groupings draw objects as nodes, each with fewer nodes than the one before.
 var groupings = []func(i *item) node{
+	// A node for each object.
 	func(i *item) node { return node{i.wave, i.id.GroupKind().String(), i.id.Namespace + "/" + i.id.Name} },
+	// Objects without a line share a node for their kind and wave.
 	func(i *item) node {
 		if i.linked {
 			return node{i.wave, i.id.GroupKind().String(), i.id.Namespace + "/" + i.id.Name}
 		}
 		return node{wave: i.wave, kind: i.id.GroupKind().String()}
 	},
+	// A node for each kind and wave.
 	func(i *item) node { return node{wave: i.wave, kind: i.id.GroupKind().String()} },
+	// A node for each kind.
 	func(i *item) node { return node{kind: i.id.GroupKind().String()} },
+	// One node for everything.
 	func(*item) node { return node{} },
 }
 
@@ -137,6 +151,7 @@ var groupings = []func(i *item) node{
 type chart struct {
 	group func(*item) node
 	nodes map[node][]*item
+	// lines counts those that are drawn, including the arrows between waves.
 	lines int
 }
 
@@ -156,9 +171,12 @@ func (c *chart) draw(items []*item, lines []line) string {
 		}
 		c.nodes[n] = append(c.nodes[n], i)
 	}
+
 	var b strings.Builder
 	b.WriteString("flowchart LR\n")
 	c.drawWaves(&b, order, names)
+
+	// Objects that share a node get no line between them, and their lines to another node are drawn once.
 	drawn := map[[2]string]bool{}
 	for _, l := range lines {
 		ends := [2]string{names[c.group(l.from)], names[c.group(l.to)]}
@@ -178,6 +196,7 @@ func (c *chart) drawWaves(b *strings.Builder, order []node, names map[node]strin
 		waves[n.wave] = true
 	}
 	sorted := slices.Sorted(maps.Keys(waves))
+
 	for i, wave := range sorted {
 		if len(sorted) > 1 {
 			fmt.Fprintf(b, "  subgraph w%d [\"wave %d\"]\n", i, wave)
@@ -191,6 +210,8 @@ func (c *chart) drawWaves(b *strings.Builder, order []node, names map[node]strin
 			b.WriteString("  end\n")
 		}
 	}
+
+	// Arrows connect the frames in the order of the waves.
 	for i := 1; i < len(sorted); i++ {
 		fmt.Fprintf(b, "  w%d ==> w%d\n", i-1, i)
 		c.lines++

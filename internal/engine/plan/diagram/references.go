@@ -10,8 +10,9 @@ import (
 // namespace, or to those without a namespace.
 type reference struct{ kind, name string }
 
-// namedBy says in which field below a key the name of another object is, and of which kind that is.
-var namedBy = map[string][]struct{ field, kind string }{
+// nameFields says in which field below a key the name of another object is, and of which kind that is. For example,
+// secretKeyRef.name names a Secret.
+var nameFields = map[string][]struct{ field, kind string }{
 	"configMap":             {{"name", "ConfigMap"}},
 	"configMapRef":          {{"name", "ConfigMap"}},
 	"configMapKeyRef":       {{"name", "ConfigMap"}},
@@ -31,6 +32,8 @@ var typedReferences = map[string]bool{"scaleTargetRef": true, "roleRef": true, "
 // referencesOf returns the objects that the fields of a manifest name.
 func referencesOf(content map[string]any) []reference {
 	var found []reference
+	// key is that of the nearest map entry, so the items of a list such as imagePullSecrets get the key of the
+	// list.
 	var walk func(key string, value any)
 	walk = func(key string, value any) {
 		switch value := value.(type) {
@@ -39,7 +42,7 @@ func referencesOf(content map[string]any) []reference {
 				walk(key, item)
 			}
 		case map[string]any:
-			for _, place := range namedBy[key] {
+			for _, place := range nameFields[key] {
 				found = append(found, reference{place.kind, textOf(value[place.field])})
 			}
 			if typedReferences[key] {
@@ -54,6 +57,7 @@ func referencesOf(content map[string]any) []reference {
 			}
 		}
 	}
+
 	walk("", content)
 	return found
 }
@@ -65,7 +69,10 @@ func textOf(value any) string {
 
 // selectorOf returns the labels of the pods that an object selects, if it is of a kind that does so.
 func selectorOf(id object.ID, content map[string]any) map[string]string {
-	path := map[string][]string{"Service": {"spec", "selector"}, "PodDisruptionBudget": {"spec", "selector", "matchLabels"}}[id.Kind]
+	path := map[string][]string{
+		"Service":             {"spec", "selector"},
+		"PodDisruptionBudget": {"spec", "selector", "matchLabels"},
+	}[id.Kind]
 	if path == nil {
 		return nil
 	}
@@ -86,5 +93,6 @@ func (i *item) selects(workload *item) bool {
 			return false
 		}
 	}
+	// Most objects have no selector, and select nothing.
 	return len(i.selector) > 0 && i.id.Namespace == workload.id.Namespace
 }

@@ -14,10 +14,9 @@ import (
 
 // backends are the Services of a component that the API server calls.
 //
-// A write is repeated while its webhook does not answer. That is not enough: a webhook with the
-// failurePolicy Ignore would miss the object, and during an update the former pods would judge it. So an
-// instance waits for the workloads that the API server calls for its API group. The manifests say which
-// these are.
+// A write is repeated while its webhook does not answer. That is not enough: a webhook with the failurePolicy
+// Ignore would miss the object, and during an update the former pods would judge it. So a custom resource waits for
+// the workloads that the API server calls for its API group. The manifests say which these are.
 type backends []backend
 
 // backend is a Service behind a webhook or an aggregated API.
@@ -25,7 +24,8 @@ type backend struct {
 	// groups are the API groups for which it is called. "*" stands for all.
 	groups    []string
 	namespace string
-	route     traffic.Route
+	// route has the selector of the Service.
+	route traffic.Route
 }
 
 // backendsOf returns the Services of a component that stand behind its webhooks and aggregated APIs.
@@ -36,7 +36,10 @@ func backendsOf(changes []*decide.Change) backends {
 			selectors[change.ID], _, _ = unstructured.NestedStringMap(contentOf(change), "spec", "selector")
 		}
 	}
+
 	var found backends
+	// add notes the Service that content refers to at a path. It skips one that is not in the component, or has no
+	// selector, because no workload can be found for it.
 	add := func(groups []string, content map[string]any, path ...string) {
 		service, _, _ := unstructured.NestedFieldNoCopy(content, path...)
 		reference, _ := service.(map[string]any)
@@ -46,6 +49,7 @@ func backendsOf(changes []*decide.Change) backends {
 			found = append(found, backend{groups, namespace, traffic.Route{Selector: selector}})
 		}
 	}
+
 	for _, change := range changes {
 		switch content := contentOf(change); {
 		case change.ID.GroupKind() == crd.Kind:
@@ -62,9 +66,11 @@ func backendsOf(changes []*decide.Change) backends {
 	return found
 }
 
-// neededBy returns the written objects that have to be ready before the instances and APIServices of a
-// batch are written.
+// neededBy returns the written objects that have to be ready before the custom resources and APIServices of a batch
+// are written.
 func (all backends) neededBy(batch, written []*decide.Change) []object.ID {
+	// Only these API groups make the batch wait. A built-in kind, such as a ConfigMap, usually waits for no
+	// webhook.
 	groups := map[string]bool{}
 	for _, change := range batch {
 		if ComesLate(change) {
@@ -76,10 +82,14 @@ func (all backends) neededBy(batch, written []*decide.Change) []object.ID {
 	if len(groups) == 0 {
 		return nil
 	}
+
 	var needed []object.ID
 	for _, change := range written {
-		isType := change.ID.GroupKind() == object.APIServiceKind && groups[servedGroup(change)]
-		if isType || slices.ContainsFunc(all, func(b backend) bool { return b.isCalledFor(groups) && b.runsIn(change) }) {
+		// A custom resource of an aggregated API needs the APIService itself, besides the workloads behind it.
+		servesGroup := change.ID.GroupKind() == object.APIServiceKind && groups[servedGroup(change)]
+		if servesGroup || slices.ContainsFunc(all, func(b backend) bool {
+			return b.isCalledFor(groups) && b.runsIn(change)
+		}) {
 			needed = append(needed, change.ID)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 const (
 	// RunHooks runs the hooks of an event.
 	RunHooks Kind = "run hooks"
-	// DeleteExcept deletes the remaining objects of the inventory, including those of hooks.
+	// DeleteExcept deletes the remaining objects of the inventory, including those of hooks, but not [Step.IDs].
 	DeleteExcept Kind = "delete except"
 	// DeleteRecord deletes the record and releases the Lease.
 	DeleteRecord Kind = "delete record"
@@ -23,26 +23,38 @@ const (
 // Deletion returns the steps that delete a component. The Namespaces of post-delete hooks stay until
 // these hooks have run. The Namespace of the record is deleted last.
 func Deletion(namespace string, hooks []record.Hook) []Step {
-	home := object.ID{Kind: "Namespace", Name: namespace}
+	recordNamespace := object.ID{Kind: "Namespace", Name: namespace}
 	var steps []Step
 	if slices.ContainsFunc(hooks, func(recorded record.Hook) bool { return recorded.Event == hook.PreDelete }) {
 		steps = append(steps, Step{Kind: RunHooks, Event: hook.PreDelete})
 	}
+
 	var hookNamespaces []object.ID
-	begun := false
+	postDeleteBegun := false
 	for _, recorded := range hooks {
 		if recorded.Event == hook.PostDelete {
 			obj := unstructured.Unstructured{Object: recorded.Object}
 			hookNamespaces = append(hookNamespaces, object.ID{Kind: "Namespace", Name: obj.GetNamespace()})
-			begun = begun || recorded.Progress != ""
+			postDeleteBegun = postDeleteBegun || recorded.Progress != ""
 		}
 	}
-	// Once these hooks have begun, the other objects are gone, and the step would delete the hooks.
-	if len(hookNamespaces) > 0 && !begun {
-		steps = append(steps, Step{Kind: DeleteExcept, IDs: append(hookNamespaces, home), Event: hook.PostDelete})
+
+	// An earlier destroy may have been interrupted during the post-delete hooks. The other objects are gone then,
+	// and this step would delete the hooks.
+	if len(hookNamespaces) > 0 && !postDeleteBegun {
+		steps = append(steps, Step{
+			Kind:  DeleteExcept,
+			IDs:   append(hookNamespaces, recordNamespace),
+			Event: hook.PostDelete,
+		})
 	}
 	if len(hookNamespaces) > 0 {
 		steps = append(steps, Step{Kind: RunHooks, Event: hook.PostDelete})
 	}
-	return append(steps, Step{Kind: DeleteExcept, IDs: []object.ID{home}}, Step{Kind: DeleteRecord}, Step{Kind: DeleteExcept})
+
+	return append(steps,
+		Step{Kind: DeleteExcept, IDs: []object.ID{recordNamespace}},
+		Step{Kind: DeleteRecord},
+		Step{Kind: DeleteExcept},
+	)
 }

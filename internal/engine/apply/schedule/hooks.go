@@ -12,33 +12,38 @@ import (
 type event struct {
 	name  string
 	hooks []*decide.Change
-	// alone are the hooks that run as steps of their own.
-	alone map[*decide.Change]bool
+	// hasOwnStep is true for the hooks that run one at a time, and false for those that are skipped or join a wave.
+	hasOwnStep map[*decide.Change]bool
 }
 
 // eventsOf returns the events of some changes, and the objects that are applied in waves. These include
 // the hooks that annotations order: their own, or those of an object that depends on them.
-func eventsOf(changes []*decide.Change) (events []event, together []*decide.Change) {
+func eventsOf(changes []*decide.Change) (events []event, inWaves []*decide.Change) {
 	needed := neededBy(changes)
 	for _, change := range changes {
 		inWave := change.JoinsWave(needed[change.ID])
 		if inWave && !change.IsSkippedHook() {
-			together = append(together, change)
+			inWaves = append(inWaves, change)
 		}
+
 		if change.Event == "" {
 			continue
 		}
 		at := slices.IndexFunc(events, func(e event) bool { return e.name == change.Event })
 		if at < 0 {
-			at, events = len(events), append(events, event{name: change.Event, alone: map[*decide.Change]bool{}})
+			at, events = len(events), append(events, event{
+				name:       change.Event,
+				hasOwnStep: map[*decide.Change]bool{},
+			})
 		}
 		events[at].hooks = append(events[at].hooks, change)
-		events[at].alone[change] = !inWave && !change.IsSkippedHook()
+		events[at].hasOwnStep[change] = !inWave && !change.IsSkippedHook()
 	}
+
 	for _, e := range events {
 		slices.SortStableFunc(e.hooks, func(a, b *decide.Change) int { return component.CompareHooks(a.Want, b.Want) })
 	}
-	return events, together
+	return events, inWaves
 }
 
 // addHooks adds the hooks of the current order. The record is saved after each, so that an interrupted
@@ -46,14 +51,23 @@ func eventsOf(changes []*decide.Change) (events []event, together []*decide.Chan
 func (b *builder) addHooks() {
 	for _, e := range b.events {
 		for i, hook := range e.hooks {
-			if !e.alone[hook] || hook.Policies.ApplyOrder != b.wave.Order {
+			if !e.hasOwnStep[hook] || hook.Policies.ApplyOrder != b.wave.Order {
 				continue
 			}
+
+			// The progress of a hook counts the hooks of its event, instead of the waves.
 			position := b.wave
 			position.Event, position.Number, position.Total = e.name, i+1, len(e.hooks)
+
 			b.addIfAny(Read, []*decide.Change{hook}, isUnreadable)
-			b.steps = append(b.steps, Step{Kind: RunHook, Wave: position, Changes: []*decide.Change{hook}, Earlier: temporary(e.hooks[:i])})
+			b.steps = append(b.steps, Step{
+				Kind:    RunHook,
+				Wave:    position,
+				Changes: []*decide.Change{hook},
+				Earlier: temporary(e.hooks[:i]),
+			})
 			if hook.ID.GroupKind() == crd.Kind {
+				// The next hook may be a custom resource of this CRD.
 				b.add(Discover)
 			}
 			b.add(Save)
@@ -73,6 +87,7 @@ func (b *builder) endEvents() {
 	}
 }
 
+// temporary returns the hooks that are deleted at the end of their event, as with hook-succeeded.
 func temporary(hooks []*decide.Change) []*decide.Change {
 	return slices.DeleteFunc(slices.Clone(hooks), func(hook *decide.Change) bool { return !hook.IsTemporary() })
 }

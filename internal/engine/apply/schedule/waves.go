@@ -15,15 +15,18 @@ import (
 
 // The stages of a wave. Each one is written after the one before.
 const (
+	// stageRegular has the workloads, and all other objects that are in no later stage.
 	stageRegular = iota
+	// stageAPIServices follows the workloads that serve these APIs.
 	stageAPIServices
-	stageManaged
+	// stageLate has the objects of [ComesLate], whose kinds may need those workloads and APIs.
+	stageLate
 )
 
 func stageOf(gk schema.GroupKind, late bool) int {
 	switch {
 	case late:
-		return stageManaged
+		return stageLate
 	case gk == object.APIServiceKind:
 		return stageAPIServices
 	default:
@@ -51,6 +54,7 @@ func Waves(changes []*decide.Change) []Wave {
 		order := change.Want.Policies.ApplyOrder
 		byOrder[order] = append(byOrder[order], change)
 	}
+
 	var waves []Wave
 	for _, number := range slices.Sorted(maps.Keys(byOrder)) {
 		waves = append(waves, Wave{Order: number, Stages: stagesOf(byOrder[number])})
@@ -64,25 +68,29 @@ func stagesOf(changes []*decide.Change) []Stage {
 	slices.SortFunc(changes, func(a, b *decide.Change) int {
 		return cmp.Or(turns[a.ID].Compare(turns[b.ID]), a.ID.Compare(b.ID))
 	})
+
+	// A new stage begins when the rank enters the range of another stage, and a new batch with each turn.
 	var stages []Stage
 	var last order.Turn
 	for i, change := range changes {
 		turn := turns[change.ID]
-		if i == 0 || turn.Rank/ranksOfStage != last.Rank/ranksOfStage {
+		if i == 0 || turn.Rank/ranksPerStage != last.Rank/ranksPerStage {
 			stages = append(stages, nil)
 		}
+
 		stage := &stages[len(stages)-1]
 		if len(*stage) == 0 || turn != last {
 			*stage = append(*stage, nil)
 		}
+
 		batch := &(*stage)[len(*stage)-1]
 		*batch, last = append(*batch, change), turn
 	}
 	return stages
 }
 
-// ranksOfStage separates the ranks of the stages.
-const ranksOfStage = 10
+// ranksPerStage separates the ranks of the stages. It must exceed [order.RankLast].
+const ranksPerStage = 10
 
 // nodesOf returns the objects of one wave with the ranks of their kinds. Objects of somebody else
 // have the last rank, because other objects of the wave may cause their creation. If an object
@@ -92,12 +100,12 @@ func nodesOf(changes []*decide.Change) []order.Node {
 	nodes := make([]order.Node, len(changes))
 	for i, change := range changes {
 		kind := change.ID.GroupKind()
-		rank := stageOf(kind, ComesLate(change))*ranksOfStage + order.RankOf(kind)
+		rank := stageOf(kind, ComesLate(change))*ranksPerStage + order.RankOf(kind)
 		switch {
 		case change.IsAwaited() && needed[change.ID]:
 			rank = 0
 		case change.IsAwaited():
-			rank = stageManaged*ranksOfStage + order.RankLast
+			rank = stageLate*ranksPerStage + order.RankLast
 		}
 		nodes[i] = order.Node{
 			ID:        change.ID,
@@ -109,11 +117,13 @@ func nodesOf(changes []*decide.Change) []order.Node {
 	return nodes
 }
 
-// ComesLate reports whether an object is written after the workloads of its wave, because its type may
-// need them. So it is with managed instances, and with objects that the plan could not read.
+// ComesLate reports whether an object is written after the workloads of its wave, because its type may need them.
+// That holds for a custom resource whose type the component itself provides. It also holds for an object that the
+// plan could not read, as when its conversion webhook was down.
 func ComesLate(change *decide.Change) bool { return change.Managed || change.Unreadable }
 
-// IsWebhook reports whether an object can refuse the writes of others.
+// IsWebhook reports whether an object is the configuration of admission webhooks, which can refuse the writes of
+// others. Only these kinds have the last rank.
 func IsWebhook(id object.ID) bool { return order.RankOf(id.GroupKind()) == order.RankLast }
 
 // neededBy returns the objects that some changes depend on.

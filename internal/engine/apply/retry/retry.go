@@ -18,9 +18,8 @@ import (
 
 // Budget is the time that an operation has. Don't renew it while requests are running.
 //
-// The provider waits for an outage in the middle of an apply, but not before the first write. So it
-// reports a wrong address immediately. If a component has no record, the provider reads the
-// identity of the cluster again, because another cluster may have replaced the first one.
+// The provider waits for an outage in the middle of an apply, but not before the first write. So it reports a wrong
+// address immediately.
 type Budget struct {
 	access            *session.Access
 	sink              progress.Sink
@@ -45,19 +44,22 @@ func (b *Budget) Elapsed() time.Duration {
 	return b.access.Now().Sub(b.started).Round(time.Millisecond)
 }
 
-// Repeat retries a write until it succeeds, until its retry policy ends, or until the
-// deadline. Only an apply that has begun waits for an API server that does not answer. Before that,
-// a wrong address is an error at once.
+// Repeat retries a write until it succeeds, until its retry policy ends, or until the deadline. It tries at least
+// once, and returns the last answer.
 func (b *Budget) Repeat(
 	ctx context.Context, retries cluster.RetryPolicy, write func() (*unstructured.Unstructured, error),
 ) (*unstructured.Unstructured, error) {
 	untilDeadline, cancel := context.WithDeadline(ctx, b.deadline)
 	defer cancel()
-	var told cluster.Reason
+
+	// The user learns why the apply stalls, if the API server or a webhook does not answer. The message is repeated
+	// only if the reason changes.
+	var reported cluster.Reason
 	return cluster.Repeat(untilDeadline, retries, func() (*unstructured.Unstructured, error) {
 		written, err := write()
-		if reason := cluster.ReasonOf(err); err != nil && reason != told && (cluster.IsOutage(err) || reason == cluster.Webhook) {
-			told = reason
+		if reason := cluster.ReasonOf(err); err != nil && reason != reported &&
+			(cluster.IsOutage(err) || reason == cluster.Webhook) {
+			reported = reason
 			b.sink.Emit(untilDeadline, progress.Retrying(err))
 		}
 		return written, err
@@ -66,9 +68,10 @@ func (b *Budget) Repeat(
 
 // RetryOutage retries a request during an outage of the API server, which includes transient errors.
 func (b *Budget) RetryOutage(ctx context.Context, request func() error) error {
-	_, err := b.Repeat(ctx, cluster.RetryPolicy{cluster.Unreachable: b.access.Outage}, func() (*unstructured.Unstructured, error) {
-		return nil, request()
-	})
+	_, err := b.Repeat(ctx, cluster.RetryPolicy{cluster.Unreachable: b.access.Outage},
+		func() (*unstructured.Unstructured, error) {
+			return nil, request()
+		})
 	return b.access.ConnectionError(err)
 }
 
@@ -77,8 +80,11 @@ func (b *Budget) RetryOutage(ctx context.Context, request func() error) error {
 func AwaitServer(ctx context.Context, s *session.Access, id component.Identity) error {
 	ctx, cancel := context.WithTimeout(ctx, s.Outage)
 	defer cancel()
+
 	s.Sink(id).Emit(ctx, progress.Waiting("until the API server answers again"))
 	_, err := cluster.Eventually(ctx, func() (struct{}, error) {
+		// Reading the record shows that the server answers. But the cluster may have been recreated at the same
+		// address.
 		_, err := record.OpenStore(s, id.Namespace, id.Name).Load(ctx)
 		if err == nil {
 			err = s.ProviderCluster().ConfirmID(ctx)

@@ -9,21 +9,34 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
-// Offline computes the planned values without a cluster, because the configuration of the provider
-// is not known yet.
-func (pl Planner) Offline(ctx context.Context, c component.Component, prior *record.Prior, options Options) (*Plan, error) {
-	c, in, err := pl.Previewer.Renderer.Inputs.PinAndRead(ctx, c, prior, nil, options.Apply)
+// Offline computes the planned values without a cluster. The configuration of the provider is not known yet, for
+// example because the same run creates the cluster.
+func (pl Planner) Offline(
+	ctx context.Context, comp component.Component, prior *record.Prior, options Options,
+) (*Plan, error) {
+	comp, in, err := pl.Previewer.Renderer.Inputs.PinAndRead(ctx, comp, prior, nil, options.Apply)
 	if err != nil {
 		return nil, err
 	}
-	v, err := pl.Previewer.Preview(ctx, desired.Request{Component: c, Baseline: record.NewBaseline(record.Found{}, prior), Inputs: in})
+
+	v, err := pl.Previewer.Preview(ctx, desired.Request{
+		Component: comp,
+		Baseline:  record.NewBaseline(record.Found{}, prior),
+		Inputs:    in,
+	})
 	if err != nil {
+		// A chart may fail for lack of a kind or an object that the cluster will have. That becomes a missing
+		// input.
 		return &Plan{Preview: v}, pl.Trials().ExplainFailure(ctx, v, trialOptions(options), false, err)
 	}
+
+	// Without live objects, the plan cannot tell whether a new object is created or adopted.
 	v.Planned = v.Planned.WithoutCluster()
 	p := uncheckedPlan(v)
 	if prior == nil && !p.Suspended {
-		p.Checked.Warnings = notice.Warnings(c.String(), notice.GitOpsWithoutCluster(pl.Access.Options.AnnotationPrefix, v.Desired.Rendered.Wants))
+		// Of the checks of a create, the one for Flux and Argo CD can go by the manifests alone.
+		p.Checked.Warnings = notice.Warnings(comp.String(),
+			notice.GitOpsWithoutCluster(pl.Access.Options.AnnotationPrefix, v.Desired.Rendered.Wants))
 	}
 	return pl.accountForPeers(ctx, p, options, nil)
 }

@@ -11,20 +11,22 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// compareEmpty returns an error if a fingerprint has given another result than the rendering.
-func (pl Planner) compareEmpty(short *shortcut.Empty, rendered *Plan, failure error) error {
+// compareEmpty returns an error if the shortcut has predicted an empty plan, and the complete plan disagrees.
+// failure is the error of the complete plan. If it is set, rendered may be nil.
+func (pl Planner) compareEmpty(predicted *shortcut.Empty, rendered *Plan, failure error) error {
 	switch {
 	case failure != nil || !rendered.NothingToDo:
-		return wrongShortcut(short.Preview.Component, "is empty")
-	case !pl.Shortcut().HasWarnings(short, rendered.Checked.Warnings):
-		return wrongShortcut(short.Preview.Component, "has certain warnings")
+		return wrongShortcut(predicted.Preview.Component, "is empty")
+	case !pl.Shortcut().HasWarnings(predicted, rendered.Checked.Warnings):
+		return wrongShortcut(predicted.Preview.Component, "has certain warnings")
 	}
 	return nil
 }
 
 func wrongShortcut(c component.Component, prediction string) error {
 	return fault.ComponentErrorf("A shortcut has changed the plan",
-		"Without a complete rendering, the plan of component %s %s. The complete rendering disagrees. Please report this bug.", c, prediction)
+		"Without a complete rendering, the plan of component %s %s. The complete rendering disagrees. Please report this bug.",
+		c, prediction)
 }
 
 // Shortcut returns what makes and compares fingerprints.
@@ -32,10 +34,19 @@ func (pl Planner) Shortcut() shortcut.Finder {
 	return shortcut.Finder{Previewer: pl.Previewer, Checker: pl.Checker}
 }
 
-// emptyPlan returns a plan that is known to be empty. It tells the other components of the run, and the log.
+// emptyPlan returns the plan for a component whose fingerprint shows that nothing changes.
 func (pl Planner) emptyPlan(ctx context.Context, empty *shortcut.Empty) (*Plan, error) {
-	p := &Plan{Preview: empty.Preview, Checked: check.Result{Warnings: empty.Warnings}, NothingToDo: true, skippedTrace: empty.Trace}
+	p := &Plan{
+		Preview:      empty.Preview,
+		Checked:      check.Result{Warnings: empty.Warnings},
+		NothingToDo:  true,
+		skippedTrace: empty.Trace,
+	}
+
+	// Other components must no longer expect this one to write or delete objects.
 	pl.Peers.Changing.Delete(session.Operation{Owner: p.Preview.Baseline.Owner.ID})
 	pl.Access.Sink(p.Preview.Component.Identity()).Emit(ctx, progress.NotRendering())
+
+	// This also notes the component's dependencies, so that the plans of the others can find a cycle through it.
 	return p, pl.RefuseCycle(ctx, p.Preview)
 }

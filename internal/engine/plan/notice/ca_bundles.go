@@ -29,6 +29,7 @@ func MissingCABundles(p preview.Preview, changes []*decide.Change) []Notice {
 	if p.Component.SkipHooks {
 		remedy = "remove skip_hooks"
 	}
+
 	advice := " The chart's post-upgrade Job may be what writes the caBundle, but this apply does not run it. " +
 		"Without a caBundle, the API server may refuse every request that the webhook covers. " +
 		"To run the upgrade hooks, including any migration, " + remedy + "."

@@ -16,7 +16,7 @@ var topicCiphertext = &topic{
 func Ciphertext(p preview.Preview, changes []*decide.Change) (notices []Notice) {
 	for _, change := range changes {
 		if change.Action == decide.Keep || change.Action == decide.Await || change.KeepsContent() {
-			continue
+			continue // The apply does not write the content of the manifest.
 		}
 		if files := p.Desired.Rendered.Encrypted.In(change.Object); len(files) > 0 {
 			notices = append(notices, noticeAbout(topicCiphertext, change.Key, "from "+phrase.Listed(files)))

@@ -46,6 +46,7 @@ func DroppedPods(id object.ID, gap Gap, prefix string) []Notice {
 		down = "That port"
 		compared = "the targetPort with the port names"
 	}
+
 	cause := " will match none of the ready pods"
 	var effect string
 	switch gap.End {
@@ -62,9 +63,12 @@ func DroppedPods(id object.ID, gap Gap, prefix string) []Notice {
 		cause = " will match no pod after the apply"
 		effect = " stays down, unless something else starts such pods. Compare " + compared + " of the pods."
 	}
+
 	lines := []string{fieldIndent + down + effect}
 	if gap.AvoidedBy != nil {
-		lines = append(lines, fmt.Sprintf(`%sTo avoid that, annotate the Service with %s/apply-order: "%d".`, fieldIndent, prefix, *gap.AvoidedBy))
+		lines = append(lines, fmt.Sprintf(`%sTo avoid that, annotate the Service with %s/apply-order: "%d".`,
+			fieldIndent, prefix, *gap.AvoidedBy))
 	}
+
 	return []Notice{noticeAbout(topicDroppedPods, id.String(), subject+cause, lines...)}
 }

@@ -22,20 +22,25 @@ var topicEditsKept = &topic{
 // EditsKept names the masked fields that have drifted, and that templates render with their live values. Their
 // masks change as they do for a repair.
 func EditsKept(p preview.Preview, changes []*decide.Change) []Notice {
+	// A create has no drift, and without a lookup the templates cannot have seen an edit.
 	if p.Baseline.Prior == nil || !p.Desired.Rendered.LookedUp {
 		return nil
 	}
+
 	var lines []string
 	for _, change := range changes {
 		refreshed := p.Baseline.Prior.Objects[change.Key]
 		if change.Live == nil || !strings.Contains(refreshed, fields.DriftedMask) {
 			continue
 		}
-		prior, _ := object.DecodeCanonical(refreshed) // The refresh has encoded it.
-		kept := slices.DeleteFunc(fields.MaskedPointers(prior), func(pointer string) bool {
-			mask, _ := jsonvalue.ValueAt(prior, pointer)
-			live, _ := fields.LiveValue(prior, change.Live.Object, pointer)
-			planned, rendered := jsonvalue.ValueAt(change.Object.Object, fields.PlaceIn(change.Object.Object, prior, pointer))
+
+		inState, _ := object.DecodeCanonical(refreshed) // The refresh has encoded it.
+		// What remains are the fields that have drifted, and whose new manifest has the live value.
+		kept := slices.DeleteFunc(fields.MaskedPointers(inState), func(pointer string) bool {
+			mask, _ := jsonvalue.ValueAt(inState, pointer)
+			live, _ := fields.LiveValue(inState, change.Live.Object, pointer)
+			planned, rendered := jsonvalue.ValueAt(change.Object.Object,
+				fields.PlaceIn(change.Object.Object, inState, pointer))
 			return mask != fields.DriftedMask || !rendered || object.LeafText(planned) != object.LeafText(live)
 		})
 		if len(kept) > 0 {

@@ -20,10 +20,12 @@ func FailedApply(p preview.Preview) []Notice {
 	title := fmt.Sprintf("The previous apply of component %s has failed", p.Component)
 
 	lines := CauseOfFailure(rec)
+	// A rollback comes first, because it also has a cause, and would end in the second case.
 	switch {
 	case wasRolledBack(rec):
 		lines = append(lines, " The provider has rolled back its changes.")
 	case rec.Phase == record.Error, rec.LastCause() != "":
+		// A plain failure: the title and the cause say it all.
 	case isUnfinished(rec):
 		// Only the Lease could tell a killed apply from that of a colleague, and reading it would cost a request.
 		title = fmt.Sprintf("The previous apply of component %s has not finished", p.Component)
@@ -38,7 +40,8 @@ func FailedApply(p preview.Preview) []Notice {
 	if len(lines) == 0 {
 		lines = append(lines, " Its cause was not recorded.")
 	}
-	return whole(topicFailedApply, fault.Warning{Title: title, Lines: lines})
+
+	return wordedNotices(topicFailedApply, fault.Warning{Title: title, Lines: lines})
 }
 
 // CauseOfFailure returns the line that says why the last apply has failed; nil if the record has no cause.

@@ -28,26 +28,37 @@ var topicFieldsReset = &topic{
 
 // FieldsReset lists the fields of a live object that change because the component takes over the fields of
 // other managers. remaining is the object without the fields in toRemove.
-func FieldsReset(s *session.Access, rec *record.Record, change *decide.Change, toRemove *fieldpath.Set, remaining *typed.TypedValue) []Notice {
+func FieldsReset(
+	s *session.Access, rec *record.Record, change *decide.Change, toRemove *fieldpath.Set, remaining *typed.TypedValue,
+) []Notice {
 	printed := *change
 	if change.OnlyLabelled {
 		// The values of the release are gone with its records, so nothing says which of Helm's fields are secret.
 		printed.Privacy.NoValues = true
 	}
+
 	linesOf := func(lost *fieldpath.Set) []string {
-		differences := display.ViewOf(s.OwnerLabels(), &printed).FieldDifferences(lost, change.Live, display.ObjectOf(remaining))
+		differences := display.ViewOf(s.OwnerLabels(), &printed).
+			FieldDifferences(lost, change.Live, display.ObjectOf(remaining))
 		lines := blockOf(change.ID.String(), slices.DeleteFunc(differences, isAboutDeployer))
 		if change.OnlyLabelled || observe.BelongsToRelease(s, change.Live, rec) {
+			// The labels of Helm and Flux are meant to disappear in a takeover.
 			return withoutToolLabels(lines)
 		}
 		return lines
 	}
+
 	lines := linesOf(toRemove)
 	if len(lines) == 0 {
 		return nil
 	}
-	managers := listedManagers(s, change, func(taken *fieldpath.Set) bool { return len(linesOf(taken.Intersection(toRemove))) > 0 })
-	n := noticeAbout(topicFieldsReset, change.ID.String(), fmt.Sprintf("set by %s, not in the manifest:", managers), lines[1:]...)
+
+	managers := listedManagers(s, change, func(taken *fieldpath.Set) bool {
+		return len(linesOf(taken.Intersection(toRemove))) > 0
+	})
+
+	n := noticeAbout(topicFieldsReset, change.ID.String(),
+		fmt.Sprintf("set by %s, not in the manifest:", managers), lines[1:]...)
 	return withPrefix(s.Options.AnnotationPrefix, []Notice{n})
 }
 
@@ -61,9 +72,12 @@ func isAboutDeployer(line string) bool {
 // listedManagers names the managers from which the component takes over a field that a notice lists.
 func listedManagers(s *session.Access, change *decide.Change, isListed func(taken *fieldpath.Set) bool) string {
 	managers := send.ManagersToTakeOver(s, change)
+	// A single manager must be the one. Of several, drop those whose fields are not in the notice.
 	if len(managers) > 1 {
 		managers = slices.DeleteFunc(managers, func(manager string) bool {
-			taken, _, err := send.TakenFields(change, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == manager })
+			taken, _, err := send.TakenFields(change, func(entry metav1.ManagedFieldsEntry) bool {
+				return entry.Manager == manager
+			})
 			return err == nil && !isListed(taken)
 		})
 	}
@@ -73,6 +87,7 @@ func listedManagers(s *session.Access, change *decide.Change, isListed func(take
 // lostField identifies a field that several objects can lose in the same way.
 type lostField struct{ remark, line string }
 
+// metadataField begins a line about a field of the metadata, such as a label.
 const metadataField = fieldIndent + ".metadata."
 
 // lostFieldOf disregards the values of labels and annotations, because a tool can give each object another one.
@@ -86,6 +101,7 @@ func lostFieldOf(n Notice, line string) lostField {
 
 // sumUpLostFields prints a field once if many objects lose it.
 func sumUpLostFields(notices []Notice) (single, common []Notice) {
+	// Find the objects that lose each field. If their values differ, the printed line has none.
 	var fields []lostField
 	objects, printed := map[lostField][]string{}, map[lostField]string{}
 	for _, n := range notices {
@@ -99,16 +115,23 @@ func sumUpLostFields(notices []Notice) (single, common []Notice) {
 			objects[field] = slices.Compact(append(objects[field], n.object))
 		}
 	}
+
+	// An object keeps the fields that few others lose. It is left out if only its name would remain.
 	for _, n := range notices {
-		own := slices.DeleteFunc(slices.Clone(n.lines), func(line string) bool { return len(objects[lostFieldOf(n, line)]) >= many })
+		own := slices.DeleteFunc(slices.Clone(n.lines), func(line string) bool {
+			return len(objects[lostFieldOf(n, line)]) >= many
+		})
 		if len(own) > 1 || len(own) == len(n.lines) {
 			single = append(single, noticeOf(n.topic, own...)...)
 		}
 	}
+
+	// The common fields share a notice if the same objects lose them to the same managers.
 	for _, field := range fields {
 		if len(objects[field]) < many {
 			continue
 		}
+
 		names := field.namesOf(objects[field])
 		at := slices.IndexFunc(common, func(n Notice) bool { return n.object == names && n.remark == field.remark })
 		if at < 0 {

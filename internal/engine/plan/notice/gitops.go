@@ -35,7 +35,9 @@ const (
 type handling int
 
 const (
+	// created objects do not exist before the apply.
 	created handling = 1 << iota
+	// overwritten objects exist, and get another content.
 	overwritten
 	// unordered objects are written without the order that Argo CD would keep.
 	unordered
@@ -43,6 +45,7 @@ const (
 	notRepeated
 	// notPurged objects are written, and stay afterwards.
 	notPurged
+	// pruned objects are deleted by an update, and destroyed ones together with their component.
 	pruned
 	destroyed
 
@@ -68,6 +71,7 @@ const (
 	adviceKeep = "The object will be deleted. To keep it, annotate it in the cluster and plan again:\nPREFIX/delete-policy: "
 )
 
+// gitOpsRules are in the order of their notices.
 var gitOpsRules = []gitOpsRule{
 	// The rendering of a chart sets these hooks aside, and turns keep into a delete policy.
 	{helmHook, "pre-delete", written, adviceChart},
@@ -78,12 +82,15 @@ var gitOpsRules = []gitOpsRule{
 	{helmHook, "post-rollback", written, adviceRemove},
 	{helmPolicy, "keep", pruned | destroyed, adviceKeep + "orphan"},
 
-	{argoHook, "PreDelete", written, adviceRemove + "\nTo run it before a destroy, put it in a chart with helm.sh/hook: pre-delete."},
-	{argoHook, "PostDelete", written, adviceRemove + "\nTo run it after a destroy, put it in a chart with helm.sh/hook: post-delete."},
+	{argoHook, "PreDelete", written, adviceRemove +
+		"\nTo run it before a destroy, put it in a chart with helm.sh/hook: pre-delete."},
+	{argoHook, "PostDelete", written, adviceRemove +
+		"\nTo run it after a destroy, put it in a chart with helm.sh/hook: post-delete."},
 	{argoHook, "SyncFail", written, adviceRemove + "\nTo undo a failed update, set on_not_ready = \"rollback\"."},
 	{argoHook, "Skip", written, adviceRemove},
 	{argoHook, "PreSync", unordered, "Other objects do not wait for the hook. Give it the lowest PREFIX/apply-order."},
-	{argoHook, "PostSync", unordered, "The hook does not wait for other objects. Give it the highest PREFIX/apply-order."},
+	{argoHook, "PostSync", unordered,
+		"The hook does not wait for other objects. Give it the highest PREFIX/apply-order."},
 	{argoWave, "", unordered, "The apply does not keep this order. Set PREFIX/apply-order to the same number."},
 	{argoHook, "PreSync", notRepeated, adviceRepeat},
 	{argoHook, "Sync", notRepeated, adviceRepeat},
@@ -93,8 +100,9 @@ var gitOpsRules = []gitOpsRule{
 	{argoOptions, "Prune=confirm", pruned, adviceKeep + "orphan-on-apply"},
 	{argoOptions, "Delete=false", destroyed, adviceKeep + "orphan-on-delete"},
 	{argoOptions, "Delete=confirm", destroyed, adviceKeep + "orphan-on-delete"},
-	{fluxPrefix + "ssa", "IfNotPresent", overwritten, "The apply overwrites the object. To keep its content, list the fields in ignore_fields.\n" +
-		"Before an adoption, you can set PREFIX/reconcile-policy: once instead."},
+	{fluxPrefix + "ssa", "IfNotPresent", overwritten,
+		"The apply overwrites the object. To keep its content, list the fields in ignore_fields.\n" +
+			"Before an adoption, you can set PREFIX/reconcile-policy: once instead."},
 	{fluxPrefix + "ssa", "Ignore", written, adviceLeave},
 	{fluxPrefix + "ssa", "Ignore", pruned | destroyed, adviceKeep + "orphan"},
 	{fluxPrefix + "reconcile", "disabled", written, adviceLeave},
@@ -122,57 +130,70 @@ func (d directives) has(key, value string) bool {
 	})
 }
 
-// isAppliedAnyway reports whether a rule objects to the write of a hook that its tool also applies, for a further event.
+// isAppliedAnyway reports whether a rule about a written hook is void, because Helm or Argo CD would write it, too.
+// An example is "helm.sh/hook: pre-install,pre-delete", which Helm also runs in an installation.
 func (d directives) isAppliedAnyway(rule gitOpsRule) bool {
 	switch rule.key {
 	case argoHook:
 		return rule.when == written && d.isSyncHook()
 	case helmHook:
-		return d.isSyncHook() || slices.ContainsFunc([]string{"pre-install", "post-install", "pre-upgrade", "post-upgrade"},
+		return d.isSyncHook() || slices.ContainsFunc(
+			[]string{"pre-install", "post-install", "pre-upgrade", "post-upgrade"},
 			func(event string) bool { return d.has(helmHook, event) })
 	}
 	return false
 }
 
-// handled is an object with what happens to it.
-type handled struct {
+// handledObject is an object with what happens to it.
+type handledObject struct {
 	key string
 	directives
 	handling
 }
 
-// GitOps names the annotations of Helm, Argo CD and Flux with which these tools would do something else than this apply.
-// found are the notices about the dry runs, which tell whether an adoption changes an object.
+// GitOps names the annotations of Helm, Argo CD and Flux with which these tools would do something else than this
+// apply. found are the notices about the dry runs, which tell whether an adoption changes an object.
 func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found []Notice) []Notice {
 	differs := map[string]bool{}
 	for _, n := range found {
 		adoptedWithChanges := n.topic == topicAdopted && !strings.HasSuffix(n.remark, noDifference)
 		differs[n.object] = differs[n.object] || adoptedWithChanges
 	}
+
 	// The provider runs Helm hooks as their charts intend.
 	changes := slices.DeleteFunc(slices.Clone(set.Changes), func(c *decide.Change) bool { return c.Hook != nil })
 	writes := slices.DeleteFunc(slices.Clone(changes), func(c *decide.Change) bool { return writeOf(c, differs) == 0 })
 	misplaced := outOfSyncOrder(writes, prefix)
-	var all []handled
+
+	var all []handledObject
 	for _, change := range changes {
-		h := handled{change.Key, directivesOf(change.Object), writeOf(change, differs)}
+		h := handledObject{change.Key, directivesOf(change.Object), writeOf(change, differs)}
+
 		// Users pause Flux by annotating the live object.
 		const paused = fluxPrefix + "reconcile"
 		h.directives[paused] = cmp.Or(directivesOf(change.Live)[paused], h.directives[paused])
+
+		// The user has followed the advice of this rule already, and has set ignore_fields.
 		if h.has(fluxPrefix+"ssa", "IfNotPresent") && ignoresContent(change) {
 			delete(h.directives, fluxPrefix+"ssa")
 		}
+
 		switch {
 		case h.handling != 0 && change.Policies.PurgeOrder == nil && h.isSyncHook():
+			// Argo CD may delete the hook when it has succeeded. Here, that takes a purge-order.
 			h.handling |= notPurged
-		case h.handling == 0 && len(writes) > 0 && change.IsTask() && !hasOwn(change, prefix, "reconcile-policy"):
+		case h.handling == 0 && len(writes) > 0 && change.IsTask() &&
+			!hasOurAnnotation(change, prefix, "reconcile-policy"):
+			// Argo CD would run a hook again in this sync. With a reconcile policy, the user has decided that.
 			h.handling |= notRepeated
 		}
+
 		if misplaced[change] {
 			h.handling |= unordered
 		}
 		all = append(all, h)
 	}
+
 	deleted := deletedBy(pruned, set.Removals, func(item record.Item) *unstructured.Unstructured { return live[item.ID] })
 	return gitOpsNotices(prefix, append(all, deleted...))
 }
@@ -195,11 +216,14 @@ func gitOpsOfDeletion(prefix string, removals []*record.Removal, prior *record.P
 }
 
 // deletedBy returns the objects that are deleted although their own delete policy does not ask for it.
-func deletedBy(how handling, removals []*record.Removal, read func(record.Item) *unstructured.Unstructured) (all []handled) {
+func deletedBy(
+	how handling, removals []*record.Removal, read func(record.Item) *unstructured.Unstructured,
+) (all []handledObject) {
 	for _, removal := range removals {
 		item := removal.Item
-		if asked := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete; !asked && !removal.Orphan && !item.Purged() {
-			h := handled{item.Key, directivesOf(read(item)), how}
+		if asked := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete; !asked &&
+			!removal.Orphan && !item.Purged() {
+			h := handledObject{item.Key, directivesOf(read(item)), how}
 			if item.DeleteExplicit {
 				delete(h.directives, helmPolicy) // The object's own policy overrides it, also in a chart.
 			}
@@ -217,6 +241,7 @@ func writeOf(change *decide.Change, differs map[string]bool) handling {
 	case change.Live == nil:
 		return created
 	case differs[change.ID.String()], change.Action == decide.Recreate, change.Drifted && change.Recorded != nil:
+		// Drifted also covers a changed manifest, because the state then differs from the plan.
 		return overwritten
 	}
 	return 0
@@ -231,14 +256,15 @@ func ignoresContent(change *decide.Change) bool {
 	})
 }
 
-// hasOwn reports whether a manifest has an annotation of this provider.
-func hasOwn(change *decide.Change, prefix, name string) bool {
+// hasOurAnnotation reports whether a manifest has an annotation of this provider.
+func hasOurAnnotation(change *decide.Change, prefix, name string) bool {
 	key, _ := object.Annotation(change.Object.GetAnnotations(), prefix, name)
 	return key != ""
 }
 
-// gitOpsNotices returns a notice for each rule that applies. It prints only the values of the rules, which are no secrets.
-func gitOpsNotices(prefix string, objects []handled) (notices []Notice) {
+// gitOpsNotices returns a notice for each rule that applies. It prints only the values of the rules, which are no
+// secrets.
+func gitOpsNotices(prefix string, objects []handledObject) (notices []Notice) {
 	for _, rule := range gitOpsRules {
 		var keys []string
 		for _, h := range objects {
@@ -246,12 +272,15 @@ func gitOpsNotices(prefix string, objects []handled) (notices []Notice) {
 				keys = append(keys, h.key)
 			}
 		}
+
 		if len(keys) == 0 {
 			continue
 		}
+
 		head := " " + strings.TrimSuffix(rule.key+": "+rule.value, ": ") + "   on " + phrase.Shortened(keys)
 		advice := strings.Split(strings.ReplaceAll(rule.advice, "PREFIX", prefix), "\n")
-		notices = append(notices, noticeOf(topicGitOps, append([]string{head}, phrase.Indented(fieldIndent, advice)...)...)...)
+		notices = append(notices, noticeOf(topicGitOps,
+			append([]string{head}, phrase.Indented(fieldIndent, advice)...)...)...)
 	}
 	return notices
 }

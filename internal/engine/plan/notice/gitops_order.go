@@ -36,20 +36,22 @@ func outOfSyncOrder(writes []*decide.Change, prefix string) map[*decide.Change]b
 		case d.has(argoHook, "PostSync"):
 			place.phase = 1
 		case d.has(argoHook, "") && !d.isSyncHook():
-			continue
+			continue // A sync does not apply a hook such as PreDelete or Skip, so it has no place in the order.
 		}
 		places = append(places, place)
 	}
+
 	ordered, broken := map[*decide.Change]bool{}, false
 	for _, place := range places {
 		hasSyncOrder := place.phase != 0 || place.wave != 0
-		if hasSyncOrder && !hasOwn(place.Change, prefix, "apply-order") {
+		if hasSyncOrder && !hasOurAnnotation(place.Change, prefix, "apply-order") {
 			ordered[place.Change] = true
 			broken = broken || slices.ContainsFunc(places, func(other syncPlace) bool {
 				return place.overtakes(other) || other.overtakes(place)
 			})
 		}
 	}
+
 	if !broken {
 		return nil
 	}
@@ -64,9 +66,12 @@ var workloadRank = order.RankOf(object.JobKind)
 func (p syncPlace) overtakes(other syncPlace) bool {
 	switch {
 	case cmp.Or(cmp.Compare(p.phase, other.phase), cmp.Compare(p.wave, other.wave)) <= 0:
-		return false
+		return false // In Argo CD, p does not come after the other object.
 	case p.Policies.ApplyOrder != other.Policies.ApplyOrder:
+		// The provider's waves decide. A reversed order matters only for workloads and later kinds.
 		return p.Policies.ApplyOrder < other.Policies.ApplyOrder && max(p.rank, other.rank) >= workloadRank
 	}
+
+	// Within one wave, only depends-on makes p wait until the other object is ready.
 	return other.rank >= workloadRank && !slices.Contains(p.Policies.DependsOn, other.ID)
 }

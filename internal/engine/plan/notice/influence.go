@@ -30,13 +30,17 @@ const (
 func (i Influence) Unknown(c component.Component) fault.Warning {
 	return fault.Warning{
 		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
-		Lines: append(causeLines(i.Causes), " The apply renders and checks the objects before it changes anything.", needsOrder),
+		Lines: append(causeLines(i.Causes),
+			" The apply renders and checks the objects before it changes anything.", needsOrder),
 	}
 }
 
 // NeedsOrder returns the warning of a plan whose objects are unknown for another reason.
 func (i Influence) NeedsOrder(c component.Component) fault.Warning {
-	return fault.Warning{Title: fmt.Sprintf("Component %s depends on another one of this run", c), Lines: append(causeLines(i.Causes), needsOrder)}
+	return fault.Warning{
+		Title: fmt.Sprintf("Component %s depends on another one of this run", c),
+		Lines: append(causeLines(i.Causes), needsOrder),
+	}
 }
 
 // SecondApply returns the warning of a plan that stays as it is.
@@ -54,13 +58,15 @@ func (i Influence) SecondApply(c component.Component) fault.Warning {
 // TooLate is like [Influence.SecondApply], for a plan that Terraform has made earlier, and will repeat.
 func (i Influence) TooLate(c component.Component) fault.Warning {
 	warning := i.SecondApply(c)
-	warning.Lines = append(warning.Lines, fmt.Sprintf(" If Terraform applies the other component first, the apply of %s can stop "+
-		"because its plan is stale. To need only one run, add the other component to the depends_on of %[1]s, "+
-		"unless it depends on %[1]s itself.", c))
+	warning.Lines = append(warning.Lines,
+		fmt.Sprintf(" If Terraform applies the other component first, the apply of %s can stop "+
+			"because its plan is stale. To need only one run, add the other component to the depends_on of %[1]s, "+
+			"unless it depends on %[1]s itself.", c))
 	return warning
 }
 
-// Brought says why templates that fail at present can succeed later.
+// Brought says why templates that fail at present can succeed later: other components of the run bring what they ask
+// for.
 func Brought(causes []Cause) string {
 	if len(causes) == 0 {
 		return "The cluster has changed since this failure."
@@ -68,10 +74,13 @@ func Brought(causes []Cause) string {
 	return strings.TrimSpace(strings.Join(append(causeLines(causes), needsOrder), "\n"))
 }
 
+// causeLines lists the causes below a heading, sorted and without repetition.
 func causeLines(causes []Cause) []string {
 	var blocks [][]string
 	for _, cause := range causes {
-		blocks = append(blocks, []string{fmt.Sprintf("   %s   component %s %s it", cause.What, cause.Component, cause.Does)})
+		blocks = append(blocks, []string{
+			fmt.Sprintf("   %s   component %s %s it", cause.What, cause.Component, cause.Does),
+		})
 	}
 	slices.SortFunc(blocks, slices.Compare)
 	return append([]string{asksTheRun}, display.Limit(slices.CompactFunc(blocks, slices.Equal))...)

@@ -10,16 +10,17 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// keepInDestroy says how data survives a destroy. The policy of the component also keeps the passwords.
-func keepInDestroy(prefix string) string {
+// destroyAdvice says how data survives a destroy. The policy of the component also keeps the passwords.
+func destroyAdvice(prefix string) string {
 	return ` To keep the data, first apply delete_policy = "Orphan", or the annotation ` + orphanAnnotation(prefix) + "."
 }
 
-// keepInUpdate says how data survives a prune. It never advises the policy of the component: after a rename, the former
+// pruneAdvice says how data survives a prune. It never advises the policy of the component: after a rename, the former
 // database would keep running on its volume, where no later stop or plan sees it.
-func keepInUpdate(losses preview.Losses, prefix string) string {
+func pruneAdvice(losses preview.Losses, prefix string) string {
 	var sentences []string
 	for _, lost := range losses {
+		// A loss by a write, such as a recreation, gets other advice elsewhere.
 		if lost.Cause == preview.Deletion {
 			sentences = append(sentences, howToKeep(lost, prefix))
 		}
@@ -28,6 +29,7 @@ func keepInUpdate(losses preview.Losses, prefix string) string {
 	return strings.Join(slices.Compact(sentences), "")
 }
 
+// howToKeep returns the advice for one loss. It depends on the object whose deletion destroys the data.
 func howToKeep(lost preview.Loss, prefix string) string {
 	annotation := orphanAnnotation(prefix) + " (kubectl annotate is enough)."
 	switch kind := lost.DataOwner.GroupKind(); {
@@ -43,8 +45,9 @@ func howToKeep(lost preview.Loss, prefix string) string {
 		" Its objects need their own annotation if they leave the manifests."
 }
 
-// keepPasswords names the Secrets that are pruned together with volumes.
-func keepPasswords(losses preview.Losses, removals []*record.Removal, prefix string) string {
+// passwordAdvice names the Secrets that are pruned together with volumes. A database whose volume the user saves
+// still expects its password.
+func passwordAdvice(losses preview.Losses, removals []*record.Removal, prefix string) string {
 	var secrets []string
 	for _, removal := range removals {
 		if removal.Item.ID.GroupKind() == object.SecretKind && !removal.Orphan {
@@ -55,7 +58,8 @@ func keepPasswords(losses preview.Losses, removals []*record.Removal, prefix str
 		return ""
 	}
 	slices.Sort(secrets)
-	return " If the data needs a password from " + phrase.Listed(secrets) + ", also annotate that Secret with " + orphanAnnotation(prefix) + "."
+	return " If the data needs a password from " + phrase.Listed(secrets) +
+		", also annotate that Secret with " + orphanAnnotation(prefix) + "."
 }
 
 func orphanAnnotation(prefix string) string { return prefix + "/delete-policy: orphan" }

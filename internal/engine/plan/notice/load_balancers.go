@@ -37,16 +37,20 @@ func LoadBalancerEnds(id object.ID, why BalancerEnd) Notice {
 	return noticeAbout(topicLoadBalancers, id.String(), string(why))
 }
 
-// ReplacedLoadBalancers names the load balancers that end because their component gets another name, namespace or cluster.
-// It goes by the state if a Service cannot be read.
-func ReplacedLoadBalancers(ctx context.Context, s *session.Access, id component.Identity, prior record.Prior) []fault.Warning {
+// ReplacedLoadBalancers names the load balancers that end because their component gets another name, namespace or
+// cluster. It goes by the state if a Service cannot be read.
+func ReplacedLoadBalancers(
+	ctx context.Context, s *session.Access, id component.Identity, prior record.Prior,
+) []fault.Warning {
 	ctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
 	defer cancel()
 	var notices []Notice
 	for _, item := range prior.Items() {
+		// A Service keeps its load balancer if it is orphaned, or moves to another component of the run.
 		if !traffic.IsService(item.ID) || record.RemovalOf(item, true).Orphan || prior.Private.MovesTo[item.Key] != "" {
 			continue
 		}
+
 		recorded, _ := object.DecodeCanonical(item.Planned) // An object that was never applied has no text.
 		ends := traffic.TypeOf(recorded) == corev1.ServiceTypeLoadBalancer
 		if s.Cluster != nil {
@@ -54,6 +58,7 @@ func ReplacedLoadBalancers(ctx context.Context, s *session.Access, id component.
 				ends = traffic.HasLoadBalancer(live)
 			}
 		}
+
 		if ends {
 			notices = append(notices, LoadBalancerEnds(item.ID, ServiceReplaced))
 		}

@@ -24,8 +24,8 @@ func Lookups(tracker *moves.Tracker, p preview.Preview, changes []*decide.Change
 		if slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == id }) {
 			continue // Charts commonly look up their own objects, to keep what the cluster has filled in.
 		}
-		if getter := tracker.ForeignGainer(moves.ObjectOf(p.Baseline.Owner, id)); getter != "" {
-			lines = append(lines, fmt.Sprintf(" %s   component %s creates it", id, moves.ComponentOf(getter)))
+		if creator := tracker.ForeignGainer(moves.ObjectOf(p.Baseline.Owner, id)); creator != "" {
+			lines = append(lines, fmt.Sprintf(" %s   component %s creates it", id, moves.ComponentOf(creator)))
 		}
 	}
 	return noticePerLine(topicLookedUp, lines)

@@ -11,21 +11,26 @@ import (
 )
 
 // lostPasswords names the Secrets that a destroy deletes, although the volumes of a StatefulSet that uses them stay.
-// The next installation would generate another password for the old data. The lines end the warning about these volumes.
+// The next installation would generate another password for the old data. The lines end the warning about these
+// volumes.
 func lostPasswords(prefix string, removals []*record.Removal, prior *record.Prior) []string {
 	deleted := map[object.ID]bool{}
 	for _, removal := range removals {
 		deleted[removal.Item.ID] = !removal.Orphan
 	}
+
 	var secrets []string
 	for _, removal := range removals {
 		item, stateJSON := removal.Item, prior.Objects[removal.Item.Key]
 		namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: item.ID.Namespace}
+		// Only a deleted StatefulSet whose PVCs stay matters. In a deleted Namespace, they do not stay.
 		if removal.Orphan || deleted[namespace] || !orphansPVCs(prior, item) || len(pvcsThatStay(item, stateJSON)) == 0 {
 			continue
 		}
+
 		content, _ := object.DecodeCanonical(stateJSON) // The PVCs have come from this text.
 		for _, id := range object.NeededByPods(&unstructured.Unstructured{Object: content}) {
+			// The text in the state can lack the namespace.
 			id.Namespace = item.ID.Namespace
 			if id.GroupKind() == object.SecretKind && deleted[id] {
 				secrets = append(secrets, id.String())
@@ -33,12 +38,16 @@ func lostPasswords(prefix string, removals []*record.Removal, prior *record.Prio
 			}
 		}
 	}
+
 	if len(secrets) == 0 {
 		return nil
 	}
+
 	slices.Sort(secrets)
 	return []string{
-		" The volumes outlive " + strings.Join(secrets, ", ") + ". A generated password is lost with its Secret, but a database still expects it.",
-		" To keep it, first annotate the Secret with " + prefix + "/delete-policy=orphan. To start empty, delete the PVCs after the destroy.",
+		" The volumes outlive " + strings.Join(secrets, ", ") +
+			". A generated password is lost with its Secret, but a database still expects it.",
+		" To keep it, first annotate the Secret with " + prefix +
+			"/delete-policy=orphan. To start empty, delete the PVCs after the destroy.",
 	}
 }

@@ -20,15 +20,18 @@ func RemovalsNotInState(p preview.Preview, owned []*record.Removal) []Notice {
 	if p.Baseline.IsCreate() {
 		return nil
 	}
+
 	var lines []string
 	for _, removal := range owned {
 		key := removal.Item.Key
 		_, inState := p.Baseline.Prior.Objects[key]
 		stays := removal.Orphan || removal.Restores || p.Planned.Retains(key)
+		// A postponed object has left the state on purpose: an earlier apply has only delayed its deletion.
 		if !inState && !stays && !removal.Item.Postponed {
 			lines = append(lines, " "+key)
 		}
 	}
+
 	slices.Sort(lines)
 	return noticePerLine(topicRemovalsNotInState, lines)
 }

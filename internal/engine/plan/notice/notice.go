@@ -36,7 +36,12 @@ const many = 3
 
 // noticeAbout returns a notice whose first line has a remark about an object.
 func noticeAbout(about *topic, object, remark string, fields ...string) Notice {
-	return Notice{topic: about, object: object, remark: remark, lines: append([]string{" " + object + "   " + remark}, fields...)}
+	return Notice{
+		topic:  about,
+		object: object,
+		remark: remark,
+		lines:  append([]string{" " + object + "   " + remark}, fields...),
+	}
 }
 
 // withPrefix sets the prefix of annotations in notices.
@@ -64,8 +69,8 @@ func noticePerLine(about *topic, lines []string) []Notice {
 	return notices
 }
 
-// whole returns notices for warnings that are already worded. The topic only gives them their place.
-func whole(about *topic, warnings ...fault.Warning) (notices []Notice) {
+// wordedNotices returns notices for warnings that are already worded. The topic only gives them their place.
+func wordedNotices(about *topic, warnings ...fault.Warning) (notices []Notice) {
 	for _, warning := range warnings {
 		notices = append(notices, Notice{topic: about, title: warning.Title, lines: warning.Lines})
 	}
@@ -88,8 +93,10 @@ type topic struct {
 	sumUp func([]Notice) (single, common []Notice)
 }
 
+// singularOrPlural matches the alternatives in a title, such as {object|objects}.
 var singularOrPlural = regexp.MustCompile(`\{([^{|}]*)\|([^{|}]*)\}`)
 
+// linesOf joins the lines of notices. Unless the topic is complete, a long list ends with a count of the rest.
 func (t *topic) linesOf(notices []Notice) []string {
 	blocks := make([][]string, len(notices))
 	for i, notice := range notices {
@@ -107,12 +114,14 @@ func (t *topic) body(notices []Notice) []string {
 	if t.sumUp != nil {
 		single, common = t.sumUp(notices)
 	}
+
 	lines := append(t.linesOf(single), t.linesOf(common)...)
 	for _, n := range notices {
 		if n.advice != "" && !slices.Contains(lines, n.advice) {
 			lines = append(lines, n.advice)
 		}
 	}
+
 	if t.closing != "" {
 		lines = append(lines, strings.ReplaceAll(t.closing, "PREFIX", notices[0].prefix))
 	}

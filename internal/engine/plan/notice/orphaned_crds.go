@@ -10,8 +10,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// orphanedObjects returns a notice for each removal that has a reason to stay. reasons has them by key.
-// A group can stand for its CRDs only if all that leave stay for the same reason. So a sum never seems to include a deleted one.
+// orphanedObjects returns a notice for each removal that has a reason to stay. reasons has them by key. A group can
+// stand for its CRDs only if all that leave stay for the same reason. So a sum never seems to include a deleted one.
 func orphanedObjects(removals []*record.Removal, reasons map[string]string) (notices []Notice) {
 	reasonOfGroup, mixed := map[string]string{}, map[string]bool{}
 	for _, removal := range removals {
@@ -21,9 +21,11 @@ func orphanedObjects(removals []*record.Removal, reasons map[string]string) (not
 		}
 		reasonOfGroup[group] = reason
 	}
+
 	for _, removal := range removals {
 		if reason, stays := reasons[removal.Item.Key]; stays {
 			n := noticeAbout(topicStays, removal.Item.Key, reason)
+			// A CRD that stays because of its data keeps a line of its own.
 			if group := definedGroup(removal.Item.ID); !mixed[group] && !removal.KeepsData {
 				n.group = group
 			}
@@ -36,13 +38,13 @@ func orphanedObjects(removals []*record.Removal, reasons map[string]string) (not
 // definedGroup returns the API group that a CRD defines. It is empty for other objects.
 func definedGroup(id object.ID) (group string) {
 	if id.GroupKind() == crd.Kind {
-		_, group, _ = strings.Cut(id.Name, ".")
+		_, group, _ = strings.Cut(id.Name, ".") // The name of a CRD is "plural.group".
 	}
 	return group
 }
 
-// sumUpOrphanedCRDs counts the CRDs that stay for the same reason. A line for each would push the lost data of a destroy
-// off the screen. A sum takes the place of its first CRD, because advice about volumes can end the list.
+// sumUpOrphanedCRDs counts the CRDs that stay for the same reason. A line for each would push the lost data of a
+// destroy off the screen. A sum takes the place of its first CRD, because advice about volumes can end the list.
 func sumUpOrphanedCRDs(notices []Notice) (all, _ []Notice) {
 	groups, summed := map[string][]string{}, map[string]bool{}
 	for _, n := range notices {
@@ -50,14 +52,15 @@ func sumUpOrphanedCRDs(notices []Notice) (all, _ []Notice) {
 			groups[n.remark] = append(groups[n.remark], n.group)
 		}
 	}
+
 	for _, n := range notices {
-		switch of := groups[n.remark]; {
-		case n.group == "", len(of) < many:
+		switch groupOfEach := groups[n.remark]; {
+		case n.group == "", len(groupOfEach) < many:
 			all = append(all, n)
 		case !summed[n.remark]:
 			summed[n.remark] = true
-			names := strings.Join(slices.Compact(slices.Sorted(slices.Values(of))), ", ")
-			all = append(all, noticeAbout(n.topic, fmt.Sprintf("%d CRDs of %s", len(of), names), n.remark))
+			names := strings.Join(slices.Compact(slices.Sorted(slices.Values(groupOfEach))), ", ")
+			all = append(all, noticeAbout(n.topic, fmt.Sprintf("%d CRDs of %s", len(groupOfEach), names), n.remark))
 		}
 	}
 	return all, nil

@@ -14,5 +14,6 @@ var topicOwnerless = &topic{
 
 // Ownerless names a CRD that leaves one component, and that another one only shares.
 func Ownerless(id object.ID, former, sharer string) []Notice {
-	return noticeOf(topicOwnerless, fmt.Sprintf(" %s   leaves component %s, and component %s only shares it", id.Name, former, sharer))
+	return noticeOf(topicOwnerless,
+		fmt.Sprintf(" %s   leaves component %s, and component %s only shares it", id.Name, former, sharer))
 }

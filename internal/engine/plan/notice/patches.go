@@ -24,7 +24,10 @@ var (
 
 // Patched compares a live object with what the dry run of its patch has made of it. The plan itself
 // compares only with the previous patch.
-func Patched(ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
+func Patched(
+	ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured,
+) []Notice {
+	// Compare with what the patch really sends, which lacks the provider's annotations and the ignored fields.
 	want, sent := *change.Want, *change
 	want.Object, want.Ignored, sent.Want = &unstructured.Unstructured{Object: send.PatchContent(s, change)}, nil, &want
 	return slices.Concat(differencesOf(topicPatched, s, change, predicted), ValuesReplaced(ctx, s, &sent, predicted))
@@ -35,7 +38,11 @@ func Restored(s *session.Access, change *decide.Change, predicted *unstructured.
 	return differencesOf(topicRestored, s, change, predicted)
 }
 
-func differencesOf(about *topic, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
+// differencesOf lists what a patch, or its removal, changes in the live object, and says if that restarts pods.
+func differencesOf(
+	about *topic, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured,
+) []Notice {
 	lines := display.ViewOf(s.OwnerLabels(), change).Differences(change.Live, predicted)
-	return append(noticeOf(about, blockOf(change.ID.String(), lines)...), Restart(change, overview.RestartNone, predicted)...)
+	return append(noticeOf(about, blockOf(change.ID.String(), lines)...),
+		Restart(change, overview.RestartNone, predicted)...)
 }

@@ -40,6 +40,8 @@ func Leftovers(changes []*decide.Change) (notices []Notice) {
 // that runs again, unless the object can hold data.
 func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	var why string
+	// The first reason that applies is printed. A leftover comes first, because it is a hook, which the second case
+	// would pass over. The update policy comes last, because the other reasons say more.
 	switch hasData := loss.IsData(change.ID.GroupKind()); {
 	case change.Leftover:
 		why = leftByHelm
@@ -52,6 +54,7 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	case change.Immutable:
 		why = "an immutable field changes"
 	case s.LiveDigest == s.Digest && s.Drifted && !s.Respelled:
+		// The manifest is the one that was applied, so the difference comes from the cluster.
 		why = "it was changed outside Terraform"
 	case s.FailedJob:
 		why = "it failed"
@@ -60,6 +63,7 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	default:
 		return nil
 	}
+
 	return noticeOf(topicRecreated, fmt.Sprintf(" %s   %s", change.ID, why))
 }
 
@@ -68,9 +72,11 @@ func ResizedPVCs(pvcs []send.ResizedPVC) []Notice {
 	var notices []Notice
 	for _, pvc := range pvcs {
 		if pvc.Grows {
-			notices = append(notices, noticeOf(topicPVCsGrow, fmt.Sprintf(" %s   %s -> %s", pvc.ID, pvc.Size, pvc.Asked))...)
+			notices = append(notices, noticeOf(topicPVCsGrow,
+				fmt.Sprintf(" %s   %s -> %s", pvc.ID, pvc.Size, pvc.Asked))...)
 		} else {
-			notices = append(notices, noticeOf(topicPVCsStay, fmt.Sprintf(" %s   %s instead of %s", pvc.ID, pvc.Size, pvc.Asked))...)
+			notices = append(notices, noticeOf(topicPVCsStay,
+				fmt.Sprintf(" %s   %s instead of %s", pvc.ID, pvc.Size, pvc.Asked))...)
 		}
 	}
 	return notices

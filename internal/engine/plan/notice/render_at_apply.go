@@ -27,7 +27,8 @@ func UnservedAPIs(c component.Component, apis, objects []string) fault.Warning {
 	return fault.Warning{
 		Title: fmt.Sprintf("Component %s asks for an API that the cluster does not serve", c),
 		Lines: []string{
-			fmt.Sprintf(" With %s, the templates would add, change or omit %s.", phrase.Listed(apis), phrase.Listed(objects)),
+			fmt.Sprintf(" With %s, the templates would add, change or omit %s.",
+				phrase.Listed(apis), phrase.Listed(objects)),
 			" If this run installs the API, the apply can fail. Add the resource that installs it to depends_on, and set one of these:",
 			"   " + apiVersionsLine(apis),
 			"   " + renderAtApplyLine,
@@ -46,15 +47,19 @@ func LackAdvice(c component.Component, apis []string, mustRender bool) string {
 			"If a resource of this run installs it, add that resource to depends_on."
 		settings = append(settings, apiVersionsLine(slices.Concat(c.APIVersions, apis)))
 	}
+
 	if mustRender {
 		advice += " A replacement or a takeover must render at plan, even with render_at_apply."
 	} else if !c.RenderAtApply {
 		settings = append(settings, renderAtApplyLine)
 	}
+
 	if len(settings) == 0 {
 		return advice
 	}
-	return advice + " For an operator or a resource of another provider, also set:\n  " + strings.Join(settings, "\nor:\n  ")
+
+	return advice + " For an operator or a resource of another provider, also set:\n  " +
+		strings.Join(settings, "\nor:\n  ")
 }
 
 const renderAtApplyLine = "render_at_apply = true"

@@ -30,6 +30,7 @@ func Restarts(id object.ID) []Notice { return []Notice{noticeOfPods(topicRestart
 // It does not confirm a possible restart: a warning about one of nine workloads would read like the total.
 // predicted is the answer of the dry run, or nil if there is none.
 func Restart(change *decide.Change, announced overview.Restart, predicted *unstructured.Unstructured) []Notice {
+	// A workload that is scaled to zero has no pods to restart.
 	if predicted == nil || object.HasNoReplicas(change.Live.Object) {
 		return nil
 	}

@@ -11,16 +11,25 @@ func Corrections(p preview.Preview) []string {
 	var blocks [][]string
 	for _, item := range p.Baseline.Record.Inventory {
 		planned, stays := p.Planned.Objects[item.Key]
+		// Only an object that was applied, stays, and has a known new content can be compared.
 		if !stays || item.Planned == "" || item.Planned == planned || p.Planned.UnknownContent[item.Key] {
 			continue
 		}
-		lines := display.PendingChanges(map[string]string{item.Key: item.Planned}, map[string]string{item.Key: planned}, nil, p.Component.Privacy)
-		if len(lines) > 1 {
+
+		lines := display.PendingChanges(
+			map[string]string{item.Key: item.Planned},
+			map[string]string{item.Key: planned},
+			nil,
+			p.Component.Privacy,
+		)
+		if len(lines) > 1 { // The first line only names the object.
 			blocks = append(blocks, lines)
 		}
 	}
+
 	if len(blocks) == 0 {
 		return nil
 	}
+
 	return append([]string{" The apply changes these fields:"}, display.Limit(blocks)...)
 }

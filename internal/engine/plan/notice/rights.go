@@ -20,7 +20,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// A pipeline that plans as a reader gets this warning for every changed component. It only needs a look if [Untried] adds to it.
+// A pipeline that plans as a reader gets this warning for every changed component. It only needs a look if [Untried]
+// adds to it.
 var topicReadOnly = &topic{
 	title:         "Component {component} was planned without permission to write",
 	foldableTitle: "A component was planned without permission to write",
@@ -34,8 +35,8 @@ var topicRightMissing = &topic{
 	complete: true,
 }
 
-// need is a permission that the apply requires and that no dry-run tests.
-type need struct {
+// neededPermission is a permission that the apply requires and that no dry-run tests.
+type neededPermission struct {
 	cluster.Permission
 	// names are the objects that need the permission. A role may be limited to them.
 	names   []string
@@ -46,8 +47,8 @@ type need struct {
 // have yet. Another resource of the run may grant it. If the API server does not answer such questions
 // for the user, there is no notice, and the apply fails instead.
 func MissingRights(ctx context.Context, s *session.Access, set decide.ChangeSet) []Notice {
-	lines := parallel.Collect(ctx, s.Options.Workers, needsOf(ctx, s, set), func(n need) string {
-		if missing := lacks(ctx, s, n); missing != "" {
+	lines := parallel.Collect(ctx, s.Options.Workers, needsOf(ctx, s, set), func(n neededPermission) string {
+		if missing := describeIfMissing(ctx, s, n); missing != "" {
 			return fmt.Sprintf(" %s   needed to %s", missing, n.purpose)
 		}
 		return ""
@@ -55,12 +56,13 @@ func MissingRights(ctx context.Context, s *session.Access, set decide.ChangeSet)
 	return noticePerLine(topicRightMissing, slices.DeleteFunc(lines, func(line string) bool { return line == "" }))
 }
 
-// lacks describes the permission that the user does not have. The result is empty if the user has it.
+// describeIfMissing describes the permission that the user does not have. The result is empty if the user has it.
 // Permissions for all named objects count as the permission for their type.
-func lacks(ctx context.Context, s *session.Access, n need) string {
+func describeIfMissing(ctx context.Context, s *session.Access, n neededPermission) string {
 	if observe.IsAllowed(ctx, s, n.Permission) {
 		return ""
 	}
+
 	for _, name := range n.names {
 		one := n.Permission
 		one.Name = name
@@ -68,6 +70,7 @@ func lacks(ctx context.Context, s *session.Access, n need) string {
 			return describeAccess(n.Permission)
 		}
 	}
+
 	if len(n.names) == 0 {
 		return describeAccess(n.Permission)
 	}
@@ -84,7 +87,8 @@ func describeAccess(access cluster.Permission) string {
 }
 
 // needsOf returns the permissions to delete the objects that leave the component or are recreated, each of them once.
-func needsOf(ctx context.Context, s *session.Access, set decide.ChangeSet) []need {
+func needsOf(ctx context.Context, s *session.Access, set decide.ChangeSet) []neededPermission {
+	// Group the objects by the permission that their deletion needs.
 	ids := map[cluster.Permission][]object.ID{}
 	for _, change := range set.Changes {
 		if change.Action == decide.Recreate {
@@ -92,39 +96,45 @@ func needsOf(ctx context.Context, s *session.Access, set decide.ChangeSet) []nee
 			ids[access] = append(ids[access], change.ID)
 		}
 	}
+
 	for _, removal := range set.Removals {
 		item := removal.Item
 		served, err := s.Cluster.Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
+		// An orphan is not deleted. Without a served type, there is no resource to ask about.
 		if removal.Orphan || err != nil {
 			continue
 		}
+
 		access := cluster.Permission{Verb: "delete", Type: served, Namespace: item.ID.Namespace}
 		ids[access] = append(ids[access], item.ID)
 	}
-	var needs []need
-	for access, of := range ids {
-		n := need{Permission: access}
+
+	var needs []neededPermission
+	for access, objects := range ids {
+		n := neededPermission{Permission: access}
 		var ids []string
-		for _, id := range of {
+		for _, id := range objects {
 			n.names, ids = append(n.names, id.Name), append(ids, id.String())
 		}
+
 		slices.Sort(ids)
 		n.purpose = "delete " + phrase.Listed(ids)
 		needs = append(needs, n)
 	}
-	slices.SortFunc(needs, func(a, b need) int { return strings.Compare(a.purpose, b.purpose) })
+
+	slices.SortFunc(needs, func(a, b neededPermission) int { return strings.Compare(a.purpose, b.purpose) })
 	return needs
 }
 
 // ReadOnly returns a notice if the provider's user may not write the record, and so could not apply anything. Many
 // pipelines plan with such a user. The notice replaces all others about permissions to write.
 func ReadOnly(ctx context.Context, s *session.Access, id component.Identity, rec *record.Record) []Notice {
-	n := need{Permission: cluster.Permission{Verb: "create", Type: record.SecretType, Namespace: id.Namespace}}
+	n := neededPermission{Permission: cluster.Permission{Verb: "create", Type: record.SecretType, Namespace: id.Namespace}}
 	if rec != nil {
 		// A role may grant access to an existing record by its name.
 		n.Verb, n.names = "update", []string{record.SecretName(id.Name)}
 	}
-	missing := lacks(ctx, s.AsProvider(), n)
+	missing := describeIfMissing(ctx, s.AsProvider(), n)
 	if missing == "" {
 		return nil
 	}
@@ -144,18 +154,22 @@ func Untried(s *session.Access, changes []*decide.Change) []Notice {
 			losing = append(losing, change.ID.String())
 		}
 	}
+
 	slices.Sort(recreated)
 	slices.Sort(losing)
 	if len(recreated) > 0 {
-		lines = append(lines, " If an immutable field changes, the apply deletes and recreates "+strings.Join(recreated, ", ")+".")
+		lines = append(lines,
+			" If an immutable field changes, the apply deletes and recreates "+strings.Join(recreated, ", ")+".")
 	}
+
 	if len(losing) > 0 {
 		lines = append(lines, " Whether fields set by other tools are lost is unknown for "+phrase.FirstOf(losing, 3)+".")
 	}
 	return noticePerLine(topicReadOnly, lines)
 }
 
-// mayBeRecreated reports whether a dry run can turn an update into a recreation. Larger volumeClaimTemplates need no policy for that.
+// mayBeRecreated reports whether a dry run can turn an update into a recreation. Larger volumeClaimTemplates need no
+// policy for that.
 func mayBeRecreated(s *session.Access, change *decide.Change) bool {
 	if change.Action != decide.Update {
 		return false

@@ -12,11 +12,11 @@ var topicServer = &topic{
 
 // Server passes on the warnings of the API server. It leaves out those about objects that were tried
 // in another namespace, whose policies differ.
-func Server(s *session.Access, changes []*decide.Change, heard *cluster.Warnings) []Notice {
+func Server(s *session.Access, changes []*decide.Change, apiWarnings *cluster.Warnings) []Notice {
 	var notices []Notice
 	for _, change := range changes {
 		var lines []string
-		for _, text := range heard.About(change.ID) {
+		for _, text := range apiWarnings.About(change.ID) {
 			lines = append(lines, " "+change.ID.String()+": "+s.Clean(text))
 		}
 		notices = append(notices, noticeOf(topicServer, lines...)...)

@@ -15,16 +15,23 @@ var topicStaleConfig = &topic{
 
 // StaleConfig names the workloads that rely on a random or timed annotation to get a changed ConfigMap or Secret.
 func StaleConfig(p preview.Preview, changes []*decide.Change) (notices []Notice) {
+	// Without generated values, there is no such annotation. In a create, all pods start with the new configuration.
 	if len(p.Desired.Rendered.Generated) == 0 || p.Baseline.IsCreate() {
 		return nil
 	}
+
 	for _, change := range changes {
-		if change.Live == nil || change.Hook != nil || change.Action == decide.Recreate || !p.KeepsRunningPods(change.Want) {
+		// New pods read the new configuration anyway, so the notice is for workloads that keep their running ones.
+		if change.Live == nil || change.Hook != nil || change.Action == decide.Recreate ||
+			!p.KeepsRunningPods(change.Want) {
 			continue
 		}
+
 		changed := changedConfigOf(p, change, changes)
-		if len(changed) > 0 && generated.HasRestartAnnotation(change.Want, p.Desired.Rendered.Generated, p.Desired.HelmGeneratedFields) {
-			notices = append(notices, noticeOf(topicStaleConfig, " "+change.Key+"   reads changed data of "+phrase.Listed(changed))...)
+		if len(changed) > 0 &&
+			generated.HasRestartAnnotation(change.Want, p.Desired.Rendered.Generated, p.Desired.HelmGeneratedFields) {
+			notices = append(notices, noticeOf(topicStaleConfig,
+				" "+change.Key+"   reads changed data of "+phrase.Listed(changed))...)
 		}
 	}
 	return notices

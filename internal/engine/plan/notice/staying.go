@@ -25,18 +25,24 @@ var topicValuesStay = &topic{
 func Staying(s *session.Access, change *decide.Change, found send.Prediction) []Notice {
 	staying := cmp.Or(found.Staying, fieldpath.NewSet())
 	if change.Recorded != nil && !staying.Empty() {
+		// With nodePort: 0, say, the API server has chosen the value. It is no surprise that it stays.
 		former, _ := change.Recorded.Sent() // An object that was never applied has no text.
 		staying = fields.Filter(staying, func(path fieldpath.Path) bool { return !asksForDefault(former, path) })
 	}
+
+	// A volume cannot shrink, so a PVC that has grown keeps its size.
 	for _, pointer := range change.Filled {
 		if !strings.HasSuffix(pointer, "/storage") {
 			continue
 		}
+
 		asked, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
 		if size, _ := jsonvalue.ValueAt(change.Live.Object, pointer); object.CompareSizes(size, asked) > 0 {
 			staying = staying.Union(fieldpath.NewSet(fields.PathOf(pointer)))
 		}
 	}
+
 	return noticeOf(topicValuesStay, blockOf(change.ID.String(),
-		display.ViewOf(s.OwnerLabels(), change).FieldDifferences(staying, cmp.Or(found.Written, change.Live), change.Object))...)
+		display.ViewOf(s.OwnerLabels(), change).
+			FieldDifferences(staying, cmp.Or(found.Written, change.Live), change.Object))...)
 }

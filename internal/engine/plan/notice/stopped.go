@@ -20,8 +20,9 @@ var topicKeepsRunning = &topic{
 // KeepsRunning names the objects that keep their pods although the component is stopped.
 func KeepsRunning(p preview.Preview) []Notice {
 	if p.Desired.Running == nil {
-		return nil
+		return nil // The component is not stopped.
 	}
+
 	var lines []string
 	for _, want := range p.Desired.Rendered.Wants {
 		kind := want.ID.GroupKind()
@@ -29,17 +30,21 @@ func KeepsRunning(p preview.Preview) []Notice {
 		if object.IsAutoscaler(kind) && !want.Policies.Reconcile.WritesOnce() {
 			continue // It is paused if its workload is stopped.
 		}
+
+		// Every kind with a field that stops it counts, and so do DaemonSets and Pods. A patched object belongs to
+		// somebody else, and a Pod that runs once ends by itself.
 		runsPods := stops || kind == object.DaemonSetKind || kind == object.PodKind
 		if runsPods && !want.Stopped && !want.IsPatch() && !want.Policies.StatusHints.RunsOnce {
 			lines = append(lines, " "+want.ID.String())
 		}
 	}
+
 	return noticePerLine(topicKeepsRunning, lines)
 }
 
-// withoutSwitch returns fields of a live object without those that a stop and a start change. Whoever set
-// these fields before gets them back.
-func withoutSwitch(s *session.Access, change *decide.Change, set *fieldpath.Set) *fieldpath.Set {
+// withoutStopFields returns set without the fields that stopping and starting a component change, such as the replicas.
+// They are no edits to warn of: whoever set these fields before gets them back.
+func withoutStopFields(s *session.Access, change *decide.Change, set *fieldpath.Set) *fieldpath.Set {
 	field, has := change.Switch()
 	_, wasStopped := s.OwnerLabels().StoppedAt(change.Live)
 	usesSwitch := wasStopped || change.Stopped

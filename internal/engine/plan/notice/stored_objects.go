@@ -16,7 +16,7 @@ var (
 			"   kubectl apply --server-side --force-conflicts",
 		complete: true,
 	}
-	topicFieldsLost = &topic{
+	topicStoredObjectsUnfit = &topic{
 		title: "{n} {CRD|CRDs} of component {component} will no longer fit {its|their} stored objects",
 		closing: " Values of removed fields disappear immediately. The API server can refuse changes to invalid objects. " +
 			`Correct the objects and their manifests first. To turn off this check, add "stored_objects" to skip_checks.`,
@@ -36,13 +36,15 @@ func CRDHeldBack(change *decide.Change, report stored.Report) []Notice {
 // StoredObjects names the objects that lose a value, become invalid or lose their version when a CRD
 // changes. It also says if some were not checked.
 func StoredObjects(change *decide.Change, report stored.Report) []Notice {
-	notices := aboutInstances(topicFieldsLost, change, report.Lines())
+	notices := aboutInstances(topicStoredObjectsUnfit, change, report.Lines())
 	if report.Unchecked != "" {
-		notices = append(notices, noticeOf(topicInstancesUnchecked, fmt.Sprintf(" %s   %s", change.ID, report.Unchecked))...)
+		notices = append(notices, noticeOf(topicInstancesUnchecked,
+			fmt.Sprintf(" %s   %s", change.ID, report.Unchecked))...)
 	}
 	return notices
 }
 
+// aboutInstances returns a notice that lists stored objects below their CRD, or nothing if there are none.
 func aboutInstances(about *topic, change *decide.Change, instances []string) []Notice {
 	return noticeOf(about, blockOf(change.ID.String(), phrase.Indented("     ", FirstObjects(instances)))...)
 }
@@ -56,5 +58,6 @@ func FirstObjects(lines []string) []string {
 	if more <= 0 {
 		return lines
 	}
-	return append(lines[:maxListedInstances:maxListedInstances], fmt.Sprintf("and %d more %s", more, phrase.Plural(more, "object", "objects")))
+	return append(lines[:maxListedInstances:maxListedInstances],
+		fmt.Sprintf("and %d more %s", more, phrase.Plural(more, "object", "objects")))
 }

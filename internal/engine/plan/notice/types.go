@@ -17,6 +17,7 @@ var topicTypeDeleted = &topic{
 
 // TypeDeleted reports a CustomResourceDefinition of the component that somebody deleted.
 func TypeDeleted(change *decide.Change) []Notice {
+	// A CRD that the component has never applied is simply new.
 	if change.ID.GroupKind() != crd.Kind || change.Recorded == nil || change.Recorded.Planned == "" {
 		return nil
 	}
@@ -24,7 +25,8 @@ func TypeDeleted(change *decide.Change) []Notice {
 	case change.Live == nil:
 		return noticeOf(topicTypeDeleted, fmt.Sprintf(" %s   it no longer exists", change.ID))
 	case change.Live.GetDeletionTimestamp() != nil:
-		return noticeOf(topicTypeDeleted, fmt.Sprintf(" %s   it is being deleted: %s", change.ID, diagnosis.WhyTerminating(change.ID, change.Live)))
+		return noticeOf(topicTypeDeleted,
+			fmt.Sprintf(" %s   it is being deleted: %s", change.ID, diagnosis.WhyTerminating(change.ID, change.Live)))
 	}
 	return nil
 }

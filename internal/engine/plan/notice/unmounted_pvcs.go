@@ -39,7 +39,8 @@ func UnmountedPVCs(all []Unmounted) []Notice {
 	return noticePerLine(topicUnmounted, unmountedLines(all))
 }
 
-// WithoutUnmounted drops the notices that PVCs stay in the cluster, if [UnmountedPVCs] already says so. keys are theirs.
+// WithoutUnmounted drops the notices that PVCs stay in the cluster, if [UnmountedPVCs] already says so. keys are the
+// keys of the unmounted PVCs. A notice begins with the key of its object.
 func WithoutUnmounted(staying []Notice, keys []string) []Notice {
 	return slices.DeleteFunc(staying, func(n Notice) bool { return slices.Contains(keys, strings.Fields(n.lines[0])[0]) })
 }
@@ -51,17 +52,21 @@ func ReplacedMounts(id component.Identity, prior record.Prior) []fault.Warning {
 		if item.OwnedByOthers {
 			continue
 		}
+
 		for _, mount := range loss.MountsIn(item.ID, item.Planned) {
 			all = append(all, Unmounted{mount.Printed(mount.PVC, item.ID, item.Planned), item.ID})
 		}
 	}
+
 	if len(all) == 0 {
 		return nil
 	}
+
 	return []fault.Warning{{
 		Title: fmt.Sprintf("The pods of component %s may no longer mount their PVCs", id),
-		Lines: append(unmountedLines(all), " The component is replaced. If its new pods have other PVC names, or another namespace or cluster, "+
-			"they start with empty volumes. A Secret with another name gets new passwords, which the former data does not accept.",
+		Lines: append(unmountedLines(all),
+			" The component is replaced. If its new pods have other PVC names, or another namespace or cluster, "+
+				"they start with empty volumes. A Secret with another name gets new passwords, which the former data does not accept.",
 			fmt.Sprintf(" To keep the names of the objects, set target_name = %q, unless it is already set. "+
 				"That does not help in another namespace or cluster.", id.Name)),
 	}}

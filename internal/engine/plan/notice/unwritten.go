@@ -26,7 +26,7 @@ var (
 		title:   "Component {component} will wait for {n} {object|objects} that it does not manage",
 		closing: " The apply waits for each object in its wave, for up to ready_timeout.",
 	}
-	topicLost = &topic{
+	topicAwaitedUnready = &topic{
 		title:   "Component {component} needs {n} {object that is|objects that are} not ready",
 		closing: " The reconcile policy is never, so the provider does not repair such objects. The next change of the component waits for them.",
 	}
@@ -35,29 +35,38 @@ var (
 // Unwritten lists the fields in which an object that stays as it is differs from its
 // manifest. State does not show the object yet.
 func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []Notice {
+	// The live object lacks the policy annotations of the manifest, which is no difference.
 	live := change.Live.DeepCopy()
 	observe.KeepPolicies(s, live.Object, change.Object.Object)
-	differing, asked := unlike(ctx, s, change, live)
-	return noticeOf(topicUnwritten, blockOf(change.ID.String(), display.ViewOf(s.OwnerLabels(), change).FieldDifferences(differing, live, asked))...)
+	differing, asked := differingFields(ctx, s, change, live)
+	return noticeOf(topicUnwritten, blockOf(change.ID.String(),
+		display.ViewOf(s.OwnerLabels(), change).FieldDifferences(differing, live, asked))...)
 }
 
 // unwrittenFieldsIn returns the lines of [Unwritten] for an object that state shows. It leaves out
 // values that do not exist yet.
 func unwrittenFieldsIn(c component.Component, planned preview.Planned, want *component.Want) []string {
+	// If an object differs in each rendering, and it is not known where, any difference may be random.
 	whollyNondeterministic := want.Nondeterministic != "" && len(want.NondeterministicFields) == 0
 	if planned.CreateOnceManifests[want.Key] == planned.Objects[want.Key] || whollyNondeterministic {
 		return nil
 	}
+
 	has, err := object.DecodeCanonical(planned.Objects[want.Key])
 	if err != nil {
 		return nil
 	}
+
 	asked, err := object.DecodeCanonical(planned.CreateOnceManifests[want.Key])
 	if err != nil {
 		return nil
 	}
-	return blockOf(want.ID.String(), display.Differences(jsonvalue.Without(has, want.NondeterministicFields), jsonvalue.Without(asked, want.NondeterministicFields),
-		c.Privacy(want.Key)))
+
+	return blockOf(want.ID.String(), display.Differences(
+		jsonvalue.Without(has, want.NondeterministicFields),
+		jsonvalue.Without(asked, want.NondeterministicFields),
+		c.Privacy(want.Key),
+	))
 }
 
 // blockOf puts the name of an object in front of lines about its fields. It returns nil if
@@ -90,5 +99,5 @@ func Awaited(id object.ID, why string) []Notice {
 
 // Lost says why an object of somebody else is not ready, although the component has nothing to apply.
 func Lost(id object.ID, why string) []Notice {
-	return noticeOf(topicLost, fmt.Sprintf(" %s: %s", id, why))
+	return noticeOf(topicAwaitedUnready, fmt.Sprintf(" %s: %s", id, why))
 }

@@ -25,7 +25,7 @@ func TestEachTopicBecomesOneWarningInOrder(t *testing.T) {
 	var notices []Notice
 	for i, about := range slices.Backward(distinct) {
 		if lines := []string{strconv.Itoa(i), "second"}; about.title == "" {
-			notices = append(notices, whole(about, fault.Warning{Title: "Component shop/web", Lines: lines})...)
+			notices = append(notices, wordedNotices(about, fault.Warning{Title: "Component shop/web", Lines: lines})...)
 		} else {
 			notices = append(notices, noticePerLine(about, lines)...)
 		}

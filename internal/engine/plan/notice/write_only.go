@@ -21,11 +21,13 @@ func WriteOnly(p preview.Preview) []Notice {
 	if p.Baseline.Prior == nil {
 		return nil
 	}
+
 	var lines []string
 	masks := p.Masker()
 	for _, want := range p.Desired.Rendered.Wants {
 		applied := masks.Former(want.Key, want)
 		planned := p.Planned.MaskedValues[want.Key]
+		// What remains are the write-only fields with another hash than in the last apply, but the same version.
 		changed := slices.DeleteFunc(slices.Sorted(maps.Keys(planned)), func(pointer string) bool {
 			return !want.Secrets.IsWriteOnly(pointer) || !planned[pointer].ChangedUnseen(applied[pointer])
 		})
@@ -39,6 +41,7 @@ func WriteOnly(p preview.Preview) []Notice {
 // WriteOnlyAfterEdit is [WriteOnly] for a plan without changes. New write-only values alone are no reason to warn,
 // because an ephemeral resource can return others in each run.
 func WriteOnlyAfterEdit(p preview.Preview) []Notice {
+	// The same generation means that neither the source nor the inputs have changed.
 	if p.Baseline.Record == nil || p.Generation() == p.Baseline.Record.Generation {
 		return nil
 	}

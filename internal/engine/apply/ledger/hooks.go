@@ -10,6 +10,7 @@ import (
 // EndEvent records that nothing is left to do for the hooks of an event.
 func (l *Ledger) EndEvent(event string) {
 	l.record.HookRun.Finish(event)
+	// The record has two lists: HookRun for the events of an apply, and HooksDone for those of a deletion.
 	if slices.ContainsFunc(l.record.Hooks, func(hook record.Hook) bool { return hook.Event == event }) {
 		l.record.HooksDone = append(l.record.HooksDone, event)
 	}
@@ -23,6 +24,8 @@ func (l *Ledger) RepeatHooks(hooks []*decide.Change) {
 		if !hook.ServesHooks() {
 			continue
 		}
+
+		// AdvanceHook only affects the hooks of a deletion, and only the events of an apply are in run.Pending.
 		l.record.AdvanceHook(hook.Event, hook.Key, record.HookDue)
 		if slices.Contains(run.Pending, hook.Event) {
 			run.Pending = append(run.Pending, record.HookStep(hook.Event, hook.Key))

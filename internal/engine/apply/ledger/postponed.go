@@ -9,10 +9,11 @@ import (
 // Live returns the objects that the apply has written, or found as planned. Don't change them.
 func (l *Ledger) Live() observe.LiveObjects { return l.live }
 
-// Postpone leaves the deletion of an object to a later apply. State must be what the plan showed, so it
-// gets the entry about this from the next refresh.
+// Postpone leaves the deletion of an object to a later apply, because pods still need it. apply is the number of this
+// one. Terraform requires the planned values in the state, so "changes" gets the entry only from the next refresh.
 func (l *Ledger) Postpone(removal *record.Removal, apply int64) {
 	if item := l.item(removal.Item.ID); item != nil {
-		item.Postponed, item.Phase, item.Changed = true, record.ItemReady, overview.Entry{Verb: overview.KeptForPods, Apply: apply}.String()
+		item.Postponed, item.Phase, item.Changed =
+			true, record.ItemReady, overview.Entry{Verb: overview.KeptForPods, Apply: apply}.String()
 	}
 }

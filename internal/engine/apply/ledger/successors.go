@@ -10,11 +10,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// PendingRecreations returns copies of the StatefulSets that are being recreated. It masks their secret values in
-// all messages, because the configuration may no longer contain them.
+// PendingRecreations returns copies of the StatefulSets that are being recreated. From then on, all messages mask
+// their secret values, because the configuration may no longer contain them.
 func (l *Ledger) PendingRecreations() map[object.ID]*unstructured.Unstructured {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	all := map[object.ID]*unstructured.Unstructured{}
 	for _, successor := range l.record.PendingRecreations {
 		all[object.IDOf(successor.Object)] = successor.Object.DeepCopy()
@@ -27,18 +28,22 @@ func (l *Ledger) PendingRecreations() map[object.ID]*unstructured.Unstructured {
 	return all
 }
 
-// SetSuccessor records the object that is to be created in place of a StatefulSet. nil removes it.
+// SetSuccessor records the object that is to be created in place of a StatefulSet. If the apply is killed between the
+// deletion and the create, the next run can finish the recreation. nil removes the object.
 func (l *Ledger) SetSuccessor(id object.ID, obj *unstructured.Unstructured) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.record.PendingRecreations = slices.DeleteFunc(slices.Clone(l.record.PendingRecreations), func(old record.Successor) bool {
-		return object.IDOf(old.Object) == id
-	})
+	l.record.PendingRecreations = slices.DeleteFunc(slices.Clone(l.record.PendingRecreations),
+		func(old record.Successor) bool {
+			return object.IDOf(old.Object) == id
+		})
 	if obj == nil {
 		return
 	}
+
 	successor := record.Successor{Object: obj}
 	if item := l.item(id); item != nil {
+		// The object is stored with its secret values. These pointers tell a later run which ones they are.
 		successor.Masked = l.record.LiveMasks(item.Key, obj.Object)
 	}
 	l.record.PendingRecreations = append(l.record.PendingRecreations, successor)

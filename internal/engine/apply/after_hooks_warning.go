@@ -16,29 +16,39 @@ func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
 	if cluster.IsUnreachable(failure) {
 		return
 	}
+
 	stopped, deleted, err := r.stillDown(ctx)
 	if err != nil { // After Ctrl-C, there is no time for another look.
 		stopped = r.hookEffects.stopped
 	}
-	isOver := err == nil && (failure == nil || r.rolledBack != nil)
+
+	// After a success or a rollback, no unfinished update remains that would bring a workload back.
+	isFinal := err == nil && (failure == nil || r.rolledBack != nil)
 	var lines []string
 	for _, change := range stopped {
-		// The rest of an unfinished update sets fixed replicas.
-		if replicas, fixed := change.FixedReplicas(); !fixed || isOver && replicas > 0 {
+		// Replicas that the manifest does not fix always need the user. Fixed ones are set when the next apply
+		// continues the update, and a manifest with zero replicas means the workload to be down.
+		if replicas, fixed := change.FixedReplicas(); !fixed || isFinal && replicas > 0 {
 			lines = append(lines, fmt.Sprintf(" %s   %s", change.ID, fault.ScaleCommand(change.ID, "NUMBER")))
 		}
 	}
 	for _, change := range deleted {
-		if isOver && change.Action == decide.Keep {
-			lines = append(lines, fmt.Sprintf(" %s   no longer exists. Check its data before the next apply creates it.", change.ID))
+		// The apply does not create an unchanged workload again if, for example, its PVCs have gone with it.
+		if isFinal && change.Action == decide.Keep {
+			lines = append(lines,
+				fmt.Sprintf(" %s   no longer exists. Check its data before the next apply creates it.", change.ID))
 		}
 	}
+
 	if len(lines) == 0 {
 		return
 	}
+
 	r.warnings = append(r.warnings, fault.Warning{
-		Title: fmt.Sprintf("Component %s has %s down after its hooks", r.plan.Preview.Component, phrase.Counted(len(lines), "workload", "workloads")),
-		Lines: append(lines, " These workloads had pods before the hooks. The provider starts a workload again only if it manages its replicas, "+
-			"and its wave follows the hooks. To start a stopped workload when the migration is over, run its command with the number of pods."),
+		Title: fmt.Sprintf("Component %s has %s down after its hooks",
+			r.plan.Preview.Component, phrase.Counted(len(lines), "workload", "workloads")),
+		Lines: append(lines,
+			" These workloads had pods before the hooks. The provider starts a workload again only if it manages its replicas, "+
+				"and its wave follows the hooks. To start a stopped workload when the migration is over, run its command with the number of pods."),
 	})
 }

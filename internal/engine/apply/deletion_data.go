@@ -23,57 +23,75 @@ type DeletionPlan struct {
 	NamedLosses loss.NamedLosses `json:"named,omitempty"`
 	// Late is the part of NamedLosses that is newer than the last refresh.
 	Late loss.NamedLosses `json:"late,omitempty"`
-	// Policy is [record.Prior.DeletePolicy].
+	// Policy is [record.Prior.DeletePolicy]: the state's delete_policy, which can be newer than the inventory.
 	Policy component.DeletePolicy `json:"policy,omitempty"`
 }
 
 // namedLosses returns the data that the deletion may destroy.
 func (d Deletion) namedLosses() loss.NamedLosses {
 	if d.Approved == nil {
+		// A replacement has no plan, so it destroys no data.
 		return nil
 	}
 	if d.Replanned {
+		// Only the plan that Terraform has repeated during the apply names the late data, and nobody has seen that.
 		return slices.DeleteFunc(slices.Clone(d.Approved.NamedLosses), d.Approved.Late.Has)
 	}
 	return d.Approved.NamedLosses
 }
 
 // chooseDataToKeep decides which objects outlive the deletion because the approved plan has not named their data
-// (rules-deletion.md, "Objects with data"). It returns a line about each.
+// (rules-deletion.md, "Objects with data"). It adds them to d.toKeep, and returns a line about each for a warning.
 func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObjects) (lines []string, _ error) {
 	if d.Approved != nil {
+		// These objects stay anyway, and need no warning: another component takes them over, or delete_policy keeps
+		// them.
 		record.OrphanMoved(d.ledger.Record().Inventory, d.Approved.MovesTo)
 		record.InheritOrphanPolicy(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
+
 	removals := d.ledger.Record().Removals()
-	withUnnamedData, err := check.KeepUnnamedData(ctx, d.access, removals, live, check.Consent{NamedLosses: d.namedLosses(), Deletion: true, SkipSafeguards: d.SkipSafeguards})
+	withUnnamedData, err := check.KeepUnnamedData(ctx, d.access, removals, live, check.Consent{
+		NamedLosses:    d.namedLosses(),
+		Deletion:       true,
+		SkipSafeguards: d.SkipSafeguards,
+	})
 	if err != nil {
 		return nil, err
 	}
 	for _, removal := range withUnnamedData {
 		d.toKeep, lines = append(d.toKeep, removal.Item.ID), append(lines, removal.Item.Key)
 	}
-	passwords := d.passwords(live)
+
+	passwords := d.passwordSecretsToKeep(live)
 	for _, removal := range removals {
 		if !removal.Orphan && slices.Contains(passwords, removal.Item.ID) {
-			d.toKeep, lines = append(d.toKeep, removal.Item.ID), append(lines, removal.Item.Key+"   may contain a generated password for the data")
+			d.toKeep, lines = append(d.toKeep, removal.Item.ID),
+				append(lines, removal.Item.Key+"   may contain a generated password for the data")
 		}
 	}
 	return lines, nil
 }
 
-// passwords returns the Secrets that a replacement keeps together with volumes. The create reads the
-// generated values from them.
-func (d *deletion) passwords(live observe.LiveObjects) []object.ID {
+// passwordSecretsToKeep returns the Secrets that a replacement keeps together with volumes. The create reads the
+// generated values from them, so that a database still accepts its password.
+func (d *deletion) passwordSecretsToKeep(live observe.LiveObjects) []object.ID {
 	hasVolumes := slices.ContainsFunc(d.ledger.Record().Inventory, func(item record.Item) bool {
-		return object.HasVolumes(item.ID.GroupKind()) || loss.IsCustom(item.ID.GroupKind()) && slices.Contains(d.toKeep, item.ID)
+		// A custom resource is only in toKeep if it owns PVCs.
+		return object.HasVolumes(item.ID.GroupKind()) ||
+			loss.IsCustom(item.ID.GroupKind()) && slices.Contains(d.toKeep, item.ID)
 	})
+
 	switch {
 	case d.Approved != nil, !hasVolumes:
+		// No create follows a destroy, and without volumes, no data depends on a password.
 		return nil
 	case d.hasRecord:
 		return generated.Secrets(d.ledger.Record().Generated, live)
 	}
-	// Only the lost record knew which values were generated.
-	return slices.DeleteFunc(slices.Collect(maps.Keys(live)), func(id object.ID) bool { return id.GroupKind() != object.SecretKind })
+
+	// Only the lost record knew which values were generated, so all Secrets stay.
+	return slices.DeleteFunc(slices.Collect(maps.Keys(live)), func(id object.ID) bool {
+		return id.GroupKind() != object.SecretKind
+	})
 }

@@ -19,13 +19,17 @@ import (
 // discoveryPause is the pause between two searches for the kinds of new CRDs.
 const discoveryPause = 200 * time.Millisecond
 
-// awaitDiscovery waits until discovery lists the kinds that the apply has installed, without the versions that it
-// has removed. Discovery lags behind an established CRD, and the next components ask it.
+// awaitDiscovery waits until discovery lists the kinds that the apply has installed, without the versions that it has
+// removed. Discovery lags behind an established CRD, and the next components ask it. If it takes too long, the apply
+// only warns.
 func (r *runner) awaitDiscovery(ctx context.Context) error {
 	catalog := r.access.Cluster.Catalog
 	var written, former []object.Manifest
 	for _, change := range r.plan.Checked.Changes {
-		if change.Action == decide.Keep || change.KeepsContent() || change.IsPatch() || change.Policies.PurgeOrder != nil {
+		// The apply has not written the manifests of these objects, or has written only a part. A purged one is gone
+		// again.
+		if change.Action == decide.Keep || change.KeepsContent() || change.IsPatch() ||
+			change.Policies.PurgeOrder != nil {
 			continue
 		}
 		written = append(written, object.Manifest{Object: change.Object})
@@ -33,20 +37,26 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 			former = append(former, object.Manifest{Object: change.Live})
 		}
 		if change.ID.GroupKind() == object.APIServiceKind {
+			// No manifest says which kinds an APIService brings, so there is none to wait for.
 			catalog.ForgetTypes(ctx)
 		}
 	}
+
+	// A version that only the former CRD serves is pending until it has left discovery.
 	defined := crd.DefinedTypes(written)
-	pending, limit := slices.Collect(maps.Keys(crd.DefinedTypes(slices.Concat(written, former)))), time.After(r.access.TypesGrace)
+	pending, limit := slices.Collect(maps.Keys(crd.DefinedTypes(slices.Concat(written, former)))),
+		time.After(r.access.TypesGrace)
 	for {
 		pending = slices.DeleteFunc(pending, func(gvk schema.GroupVersionKind) bool {
 			_, err := catalog.TypeFor(ctx, gvk)
 			_, wanted := defined[gvk]
+			// Discovery is up to date for the kind, or the login has expired, so that waiting is of no use.
 			return (err == nil) == wanted || cluster.IsLoggedOut(err)
 		})
 		if len(pending) == 0 {
 			return nil
 		}
+
 		select {
 		case <-time.After(discoveryPause):
 			catalog.ForgetTypes(ctx)
@@ -55,7 +65,8 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 		case <-limit:
 			r.warnings = append(r.warnings, fault.Warning{
 				Title: fmt.Sprintf("Discovery lags behind a CRD of component %s", r.plan.Preview.Component),
-				Lines: []string{fmt.Sprintf(" After %s, discovery is still out of date for %s of %s. Charts that ask for this kind need a second apply.",
+				Lines: []string{fmt.Sprintf(
+					" After %s, discovery is still out of date for %s of %s. Charts that ask for this kind need a second apply.",
 					r.access.TypesGrace, pending[0].Kind, pending[0].GroupVersion())},
 			})
 			return nil

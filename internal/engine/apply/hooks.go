@@ -16,36 +16,51 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
-// withHookSteps returns the changes of a plan, with one change for each step of a hook.
+// withHookSteps returns the changes of a plan, with one change for each step of a hook. A plan has one change for each
+// object, but a hook for pre-install and post-install runs twice.
 func withHookSteps(p *plan.Plan) []*decide.Change {
 	hooks, stamper := p.Preview.Planned.Hooks, p.Preview.Stamper()
 	var changes []*decide.Change
 	for _, planned := range p.Checked.Changes {
 		if planned.Hook == nil && !planned.Rerun {
+			// This is a regular object. Rerun would mean that a hook with the same ID writes it, too.
 			changes = append(changes, planned)
 			continue
 		}
-		action, own := planned.Action, false
+
+		// isAmongSteps says whether one of the steps is the planned object itself, and not only a hook with its ID.
+		action, isAmongSteps := planned.Action, false
 		for _, hook := range hooks.Steps {
 			if hook.Key != planned.Key {
 				continue
 			}
+
 			step, want := *planned, *planned.Want
 			if hook.IsHookWithSharedID() {
-				// The apply looks up its type, whose version may differ.
+				// The hook has a manifest of its own. The apply looks up its type, whose version may differ.
 				want = *hook.Want
 				want.Type = object.Type{}
 			}
+
 			// The digest tells the object of this step from those of earlier ones.
-			want.Digest = fmt.Sprintf("%s.%s.%d", stamper.Stamp(hook.Want), runOf(planned, hook.Event), p.Preview.Planned.Revision)
+			want.Digest = fmt.Sprintf("%s.%s.%d",
+				stamper.Stamp(hook.Want), runOf(planned, hook.Event), p.Preview.Planned.Revision)
 			want.Policies.ApplyOrder = hook.Policies.ApplyOrder
-			step.Want, step.Event, step.Rerun, step.Action, step.Drifted = &want, hook.Event, hooks.IsDue(hook), action, false
+
+			// A step that an earlier attempt has finished is not due. Drifted is about the planned object, and would
+			// make a hook run again that has already started.
+			step.Want, step.Event, step.Rerun, step.Action, step.Drifted =
+				&want, hook.Event, hooks.IsDue(hook), action, false
 			if step.Rerun && action == decide.Adopt {
 				action = decide.Update // Only the first write adopts the object.
 			}
-			changes, own = append(changes, &step), own || !hook.IsHookWithSharedID()
+			changes, isAmongSteps = append(changes, &step), isAmongSteps || !hook.IsHookWithSharedID()
 		}
-		if !own {
+
+		// The object still needs a change of its own. Either it is a hook that has no step in this apply, or it
+		// replaces a pre- hook with the same ID. A regular object then keeps Rerun, so that the apply reads it after
+		// that hook.
+		if !isAmongSteps {
 			rest := *planned
 			rest.Action, rest.Rerun = action, planned.Rerun && planned.Hook == nil
 			changes = append(changes, &rest)
@@ -54,8 +69,8 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 	return changes
 }
 
-// runOf names the run of a hook for an event. An adopted install hook has run for all of its events, so its
-// post-install step must not replace what its pre-install step has adopted.
+// runOf names the run of a hook for an event, as a part of its digest. An adopted install hook has run for all of its
+// events, so its post-install step must not replace what its pre-install step has adopted.
 func runOf(hook *decide.Change, event string) string {
 	adoptedEarlier := hook.Recorded != nil && hook.Recorded.Adopted
 	if hook.IsInstallTask() && (hook.Action == decide.Adopt || adoptedEarlier) {
@@ -72,17 +87,26 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 	if err := r.write(ctx, step.Changes); err != nil {
 		return err
 	}
+
 	if !wait.RequiredOfHook(hook) {
+		// As in Helm, a hook such as a Deployment or a PVC is not waited for. It may need a later hook to become
+		// ready.
 		r.unawaited = nil
 		r.ledger.Ready(hook)
 	}
+
+	// The earlier hooks are only deleted if this one has failed: not after its success, a timeout or Ctrl-C.
 	err := r.await(ctx, step)
-	if notReady, ok := errors.AsType[*fault.NotReadyError](err); !ok || !notReady.Failed || ctx.Err() != nil || len(step.Earlier) == 0 {
+	if notReady, ok := errors.AsType[*fault.NotReadyError](err); !ok || !notReady.Failed ||
+		ctx.Err() != nil || len(step.Earlier) == 0 {
 		return err
 	}
+
+	// The record must say first that they are due again. Otherwise, the next run could repeat the failed Job without
+	// its ServiceAccount.
 	r.ledger.RepeatHooks(step.Earlier)
-	if unsaved := r.ledger.SaveWithRetries(ctx, r.budget); unsaved != nil {
-		return errors.Join(err, unsaved)
+	if saveErr := r.ledger.SaveWithRetries(ctx, r.budget); saveErr != nil {
+		return errors.Join(err, saveErr)
 	}
 	return errors.Join(err, r.deleteHooks(ctx, step.Earlier))
 }
@@ -97,15 +121,15 @@ func (r *rollout) endEvent(ctx context.Context, step schedule.Step) error {
 	return r.ledger.SaveWithRetries(ctx, r.budget)
 }
 
-// deleteHooks deletes the objects of hooks one at a time.
+// deleteHooks deletes the objects of hooks one at a time, and records them as completed.
 func (r *rollout) deleteHooks(ctx context.Context, hooks []*decide.Change) error {
 	items := r.ledger.Record().Keys()
 	for _, hook := range hooks {
-		item, gone := cmp.Or(items[hook.Key], new(record.ItemOf(hook.Want))), r.ledger.Purged
+		item, onDeleted := cmp.Or(items[hook.Key], new(record.ItemOf(hook.Want))), r.ledger.Purged
 		if hook.IsHookWithSharedID() {
-			gone = func(*record.Removal) {} // The entry belongs to the other object.
+			onDeleted = func(*record.Removal) {} // The entry belongs to the other object.
 		}
-		if err := r.remover.Run(ctx, []*record.Removal{{Item: *item}}, r.budget.Deadline(), gone); err != nil {
+		if err := r.remover.Run(ctx, []*record.Removal{{Item: *item}}, r.budget.Deadline(), onDeleted); err != nil {
 			return err
 		}
 	}

@@ -13,7 +13,8 @@ import (
 func (r *runner) warnOfDeletedPod(_ context.Context, e progress.Event) {
 	if e.Kind == progress.KindPodDeleted {
 		r.warnings = append(r.warnings, fault.Warning{
-			Title: fmt.Sprintf("A stuck pod of component %s was deleted", e.Component), Lines: []string{" " + e.Note + "."},
+			Title: fmt.Sprintf("A stuck pod of component %s was deleted", e.Component),
+			Lines: []string{" " + e.Note + "."},
 		})
 	}
 }

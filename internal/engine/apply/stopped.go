@@ -18,13 +18,16 @@ func (r *rollout) awaitStopped(ctx context.Context, step schedule.Step) error {
 		if !decide.NeedsWait(r.component, change) {
 			continue
 		}
+
 		t, err := r.waiter.AwaitNoPods(ctx, change)
 		if errors.Is(err, wait.ErrNotReady) {
+			// The wait goes on, so that the error names all workloads that still have pods.
 			unready = append(unready, t)
 		} else if err != nil {
 			return fault.OrInterrupted(ctx, err)
 		}
 	}
+
 	if len(unready) == 0 {
 		return nil
 	}

@@ -16,13 +16,18 @@ func (r *rollout) read(ctx context.Context, changes []*decide.Change) error {
 	changes = slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
 		return r.component.Stopped && (change.Action == decide.Keep || change.Action == decide.Await)
 	})
+
 	if unserved, _ := split(changes, isUnserved); len(unserved) > 0 {
 		if _, err := r.awaitTypes(ctx, unserved); err != nil {
 			return err
 		}
 	}
+
+	// A read can wait for a conversion webhook, and others can edit the applied objects meanwhile.
 	r.ledger.Waited()
-	failures := parallel.Collect(ctx, r.access.Options.Workers, changes, func(change *decide.Change) error { return r.writer.Read(ctx, change) })
+	failures := parallel.Collect(ctx, r.access.Options.Workers, changes, func(change *decide.Change) error {
+		return r.writer.Read(ctx, change)
+	})
 	if ctx.Err() != nil {
 		return fault.InterruptedAt(ctx, failures...)
 	}

@@ -49,8 +49,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 
 			// A step that an earlier attempt has finished is not due. Drifted is about the planned object, and would
 			// make a hook run again that has already started.
-			step.Want, step.Event, step.Rerun, step.Action, step.Drifted =
-				&want, hook.Event, hooks.IsDue(hook), action, false
+			step.Want, step.Event, step.Rerun, step.Action, step.Drifted = &want, hook.Event, hooks.IsDue(hook), action, false
 			if step.Rerun && action == decide.Adopt {
 				action = decide.Update // Only the first write adopts the object.
 			}

@@ -92,9 +92,7 @@ func detachPVCs(
 
 	// The order matters. As long as the controller acts on whenDeleted: Delete, it restores the owner references.
 	if dataOwner.Rules.DeletesPVCs() {
-		if err := s.Cluster.SetField(
-			ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted",
-		); err != nil {
+		if err := s.Cluster.SetField(ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"); err != nil {
 			return nil, err
 		}
 	}
@@ -113,12 +111,8 @@ func removeOwnerReferences(ctx context.Context, s *session.Access, live *unstruc
 
 	for i := range found {
 		// The controller removes its reference only from the PVCs of running Pods.
-		if otherOwners := withoutOwner(
-			found[i].GetOwnerReferences(), live.GetUID(),
-		); len(otherOwners) < len(found[i].GetOwnerReferences()) {
-			if err := s.Cluster.SetField(
-				ctx, cluster.PVCType, &found[i], otherOwners, "metadata", "ownerReferences",
-			); err != nil && !cluster.IsGone(err) {
+		if otherOwners := withoutOwner(found[i].GetOwnerReferences(), live.GetUID()); len(otherOwners) < len(found[i].GetOwnerReferences()) {
+			if err := s.Cluster.SetField(ctx, cluster.PVCType, &found[i], otherOwners, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
 				return err
 			}
 		}

@@ -45,8 +45,7 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	// Some of the failed update remains: its number, the namespaces that it has created, and the values that it has
 	// generated. The backup exists until this record is saved.
 	rec := *r.backup.Record
-	rec.Applies, rec.Holder, rec.ProviderVersion, rec.HasBackup =
-		failed.Applies, failed.Holder, failed.ProviderVersion, true
+	rec.Applies, rec.Holder, rec.ProviderVersion, rec.HasBackup = failed.Applies, failed.Holder, failed.ProviderVersion, true
 	rec.Namespaces, rec.Generated = failed.Namespaces, generated.Restored(rec.Generated, failed.Generated)
 	rec.HelmGeneratedFields = generated.RestoredFields(rec.HelmGeneratedFields, failed.HelmGeneratedFields)
 	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloneMaskedValues(rec.MaskedValues)

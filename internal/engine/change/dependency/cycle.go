@@ -77,9 +77,7 @@ func pathTo(
 		if err != nil {
 			return nil, err
 		}
-		if found, err := pathTo(
-			goal, append(slices.Clone(way), name), further, seen, dependenciesOf,
-		); found != nil || err != nil {
+		if found, err := pathTo(goal, append(slices.Clone(way), name), further, seen, dependenciesOf); found != nil || err != nil {
 			return found, err
 		}
 	}

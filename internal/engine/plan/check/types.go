@@ -69,8 +69,7 @@ func checkUnserved(
 	}
 
 	// Whoever provides the kind may also create the object.
-	change.Action, change.Unchecked, change.Unserved, change.CreateOrAdopt =
-		decide.Create, notServed.Error(), true, true
+	change.Action, change.Unchecked, change.Unserved, change.CreateOrAdopt = decide.Create, notServed.Error(), true, true
 	return requireOperator(peers, c, change, notServed)
 }
 

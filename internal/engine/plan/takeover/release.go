@@ -129,8 +129,7 @@ func AddRelease(s *session.Access, rec *record.Record, found *release.History) e
 
 	history, err := readHistory(s, rec.Identity(s), found)
 	if err == nil {
-		rec.ReleaseSecrets, rec.ReleaseCRDs, rec.ReleaseInstalled =
-			history.noteSecrets(s), history.crds(), !found.Uninstalled()
+		rec.ReleaseSecrets, rec.ReleaseCRDs, rec.ReleaseInstalled = history.noteSecrets(s), history.crds(), !found.Uninstalled()
 	}
 	return err
 }

@@ -37,7 +37,7 @@ func TestThePlanAfterAFailedApply(t *testing.T) {
 		s.wantSays(text(planned.Checked.Warnings), lastApplyFailed, cause, "this apply only waits again")
 		s.compare("nothing to change", planned.Preview.Planned.Summary)
 		s.wantOmits(strings.Join(s.wire.all(func(request) bool { return true }), "\n"), "/leases", "/pods", "/events")
-		s.wantOmits(s.deletionWarnings(), "last apply")
+		s.wantOmits(s.deletionWarnings(), "previous apply")
 
 		s.write(working)
 		said := s.planWarnings()
@@ -85,7 +85,7 @@ func TestThePlanMasksTheCauseOfAFailure(t *testing.T) {
 	_, err := s.apply()
 	s.wantError(err, "pre-upgrade hook")
 
-	said := titled(s.mustPlan().Checked.Warnings, "The last apply")
+	said := titled(s.mustPlan().Checked.Warnings, "The previous apply")
 	s.wantSays(said, "Cause: Job migrate: (sensitive)")
 	s.wantOmits(said, secret, "only waits")
 }

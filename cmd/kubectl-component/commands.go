@@ -30,7 +30,8 @@ func newCommand(p *plugin.Plugin) *cobra.Command {
 	flags := root.PersistentFlags()
 	flags.StringVarP(&c.output, "output", "o", "", "output format: json")
 	// The plugin has no cache, and its own time limits.
-	c.kube.CacheDir, c.kube.Timeout = nil, nil
+	c.kube.CacheDir = nil
+	c.kube.Timeout = nil
 	c.kube.AddFlags(flags)
 	root.AddCommand(c.list(), c.status(),
 		c.named("values", "Print the masked values of the last apply", p.Values),
@@ -87,7 +88,8 @@ func (c *commands) named(verb, description string, run func(ctx context.Context,
 			// Plans and errors call a component "namespace/name".
 			name := args[0]
 			if namespace, rest, ok := strings.Cut(name, "/"); ok {
-				c.plugin.Namespace, name = namespace, rest
+				c.plugin.Namespace = namespace
+				name = rest
 			}
 			return run(command.Context(), name)
 		},

@@ -70,7 +70,8 @@ func (d Depth) compare(at Path, before, after any) []Change {
 	if !differs {
 		return nil
 	}
-	change.Path, change.Reordered = at, len(steps) > 0
+	change.Path = at
+	change.Reordered = len(steps) > 0
 	return []Change{change}
 }
 

@@ -24,13 +24,17 @@ func Excerpts(from, to string) []Line {
 	if len(from) <= longLine && len(to) <= longLine || from == to {
 		return []Line{{"-", from}, {"+", to}}
 	}
-	was, is := word.FindAllString(from, -1), word.FindAllString(to, -1)
+	was := word.FindAllString(from, -1)
+	is := word.FindAllString(to, -1)
 	var lines []Line
 	for _, group := range difflib.NewMatcher(was, is).GetGroupedOpCodes(contextWords) {
-		first, last := group[0], group[len(group)-1]
-		a, b := []rune(strings.Join(was[first.I1:last.I2], "")), []rune(strings.Join(is[first.J1:last.J2], ""))
+		first := group[0]
+		last := group[len(group)-1]
+		a := []rune(strings.Join(was[first.I1:last.I2], ""))
+		b := []rune(strings.Join(is[first.J1:last.J2], ""))
 		head, tail := commonEnds(a, b)
-		head, tail = max(head-contextRunes, 0), max(tail-contextRunes, 0)
+		head = max(head-contextRunes, 0)
+		tail = max(tail-contextRunes, 0)
 		var before, after string
 		if first.I1 > 0 || head > 0 {
 			before = "…"

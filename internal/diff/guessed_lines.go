@@ -116,7 +116,8 @@ func (t guessedText) mayReplaceSecretOf(other guessedText) bool {
 		key     string
 		secrets int
 	}
-	counterparts, shared := map[setting]int{}, map[string]bool{}
+	counterparts := map[setting]int{}
+	shared := map[string]bool{}
 	for _, line := range other {
 		shared[line.text] = true
 	}
@@ -133,7 +134,8 @@ func (t guessedText) mayReplaceSecretOf(other guessedText) bool {
 			return false
 		}
 		parts := line.around()
-		its, end := setting{parts[0], len(parts) - 1}, parts[len(parts)-1]
+		its := setting{parts[0], len(parts) - 1}
+		end := parts[len(parts)-1]
 		counterparts[its]--
 		looksAlike := func(text string) bool { return strings.HasPrefix(text, its.key) && strings.HasSuffix(text, end) }
 		return counterparts[its] < 0 || slices.ContainsFunc(own, looksAlike)

@@ -35,7 +35,8 @@ func (c Change) BoundedLines(before, after []string) (lines []Line, ok bool) {
 			return nil, false
 		}
 	}
-	head, tail = max(head-contextLines, 0), max(tail-contextLines, 0)
+	head = max(head-contextLines, 0)
+	tail = max(tail-contextLines, 0)
 	return c.Lines(before[head:len(before)-tail], after[head:len(after)-tail]), true
 }
 

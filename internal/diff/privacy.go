@@ -96,7 +96,8 @@ func Reveal(value any) any {
 // these secrets faces a secret, nothing more is hidden. Otherwise the counterpart can be anywhere,
 // because items shift in lists. Then only the values that the other side shows stay visible.
 func opposite(value, other any) any {
-	unmatched, shown := map[string]bool{}, map[string]bool{}
+	unmatched := map[string]bool{}
+	shown := map[string]bool{}
 	for at, leaf := range jsonvalue.Leaves(other) {
 		if IsHidden(leaf) {
 			unmatched[at.Pointer()] = true

@@ -82,7 +82,8 @@ func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (priv
 			return record.Private{}, false, err
 		}
 	}
-	installed, stored := found != nil, &record.Release{Namespace: id.Namespace, Name: id.Name}
+	installed := found != nil
+	stored := &record.Release{Namespace: id.Namespace, Name: id.Name}
 	if installed {
 		stored.Namespace = found.Storage
 	}

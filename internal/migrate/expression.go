@@ -177,7 +177,8 @@ func (c condition) or(other condition) condition {
 
 // choose returns the code for one of two texts.
 func (c condition) choose(yes, no string) string {
-	yes, no = `"`+yes+`"`, `"`+no+`"`
+	yes = `"` + yes + `"`
+	no = `"` + no + `"`
 	switch c {
 	case always:
 		return yes

@@ -47,7 +47,8 @@ func parse(path, content string) (*file, error) {
 	f := &file{path: path, original: content}
 	f.source, f.bom = strings.CutPrefix(content, byteOrderMark)
 	if lines := strings.Count(f.source, "\n"); lines > 0 && lines == strings.Count(f.source, "\r\n") {
-		f.source, f.crlf = strings.ReplaceAll(f.source, "\r\n", "\n"), true
+		f.source = strings.ReplaceAll(f.source, "\r\n", "\n")
+		f.crlf = true
 	}
 	parsed, diagnostics := hclsyntax.ParseConfig([]byte(f.source), path, hcl.InitialPos)
 	if diagnostics.HasErrors() {
@@ -72,7 +73,8 @@ func (f *file) insert(at int, text string) { f.replace(span{at, at}, text) }
 // insertAfter adds a block after the one that ends at an offset, and after a comment in its last line.
 // Blank lines separate it from its neighbours.
 func (f *file) insertAfter(end int, text string) {
-	end, text = f.trailingEnd(end), "\n\n"+strings.TrimSpace(text)
+	end = f.trailingEnd(end)
+	text = "\n\n" + strings.TrimSpace(text)
 	_, below, _ := strings.Cut(f.source[end:], "\n")
 	if next, _, _ := strings.Cut(below, "\n"); !isBlank(next) {
 		text += "\n"
@@ -140,7 +142,8 @@ func indented(content, unit string) string {
 	text := format(open + content + closing)
 	tokens, _ := hclsyntax.LexConfig([]byte(text), "", hcl.InitialPos)
 	var result strings.Builder
-	at, heredocs := 0, 0
+	at := 0
+	heredocs := 0
 	for _, token := range tokens {
 		gap := text[at:token.Range.Start.Byte]
 		if heredocs == 0 && strings.HasSuffix(text[:at], "\n") {

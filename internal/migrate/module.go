@@ -93,7 +93,8 @@ func (m *module) read(path string) error {
 	has := func(suffixes ...string) bool {
 		return slices.ContainsFunc(suffixes, func(suffix string) bool { return strings.HasSuffix(path, suffix) })
 	}
-	isJSON, isTest := has(".tf.json", ".tofu.json"), has(".tftest.hcl", ".tofutest.hcl", ".tftest.json", ".tofutest.json")
+	isJSON := has(".tf.json", ".tofu.json")
+	isTest := has(".tftest.hcl", ".tofutest.hcl", ".tftest.json", ".tofutest.json")
 	isCode, canDeclare := has(".tf", ".tofu"), isTest || has(".hcl") && !has(".lock.hcl")
 	if !isJSON && !isCode && !canDeclare {
 		return nil

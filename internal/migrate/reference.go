@@ -205,12 +205,14 @@ func (r *release) followInstances(s site, p path) (followed bool) {
 
 // addAttribute adds a path whose steps from an index on read an attribute of the release.
 func (r *release) addAttribute(s site, p path, attribute int) {
-	name, end := p.name(attribute), attribute+1
+	name := p.name(attribute)
+	end := attribute + 1
 	if name == "metadata" {
 		if p.is(end, indexStep) && p.name(end) == "" {
 			end++ // In the Helm provider 2.x, metadata is a list of one object.
 		}
-		name, end = strings.TrimSuffix(name+"."+p.name(end), "."), end+1
+		name = strings.TrimSuffix(name+"."+p.name(end), ".")
+		end = end + 1
 	}
 	c, exists := r.counterpart(name)
 	switch {

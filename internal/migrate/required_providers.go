@@ -77,8 +77,10 @@ func require(user block, aliases []string) {
 
 // appendTo adds content at the end of a block that is nested at a depth.
 func (f *file) appendTo(b *hclsyntax.Block, depth int, content string) {
-	open, closing := b.OpenBraceRange.End.Byte, b.CloseBraceRange.Start.Byte
-	outer, unit := f.indentation(b.TypeRange.Start.Byte), "  "
+	open := b.OpenBraceRange.End.Byte
+	closing := b.CloseBraceRange.Start.Byte
+	outer := f.indentation(b.TypeRange.Start.Byte)
+	unit := "  "
 	if depth > 0 && outer != "" {
 		unit = outer
 	}

@@ -44,7 +44,8 @@ func (s scope) refutes(c condition) bool {
 // value evaluates an expression. Each part that the code does not show is unknown. locals has the local
 // values that were already examined.
 func (s scope) value(e hclsyntax.Expression, locals map[string]cty.Value) cty.Value {
-	known, variables := map[string]cty.Value{}, map[string]cty.Value{}
+	known := map[string]cty.Value{}
+	variables := map[string]cty.Value{}
 	for _, used := range e.Variables() {
 		known[used.RootName()] = cty.DynamicVal
 		switch name := stepsOf(used).name(1); used.RootName() {

@@ -17,7 +17,8 @@ func (c *conversion) listOfBlocks(kind string) {
 	var pending string // entries that no list contains yet
 	closeList := func() {
 		if pending != "" {
-			lists, pending = append(lists, "[\n"+pending+"]"), ""
+			lists = append(lists, "[\n"+pending+"]")
+			pending = ""
 		}
 	}
 	for _, b := range c.Body.Blocks {
@@ -25,7 +26,8 @@ func (c *conversion) listOfBlocks(kind string) {
 			continue
 		}
 		s := c.file.withComments(spanOf(b.Range()))
-		blocks, spans = append(blocks, b), append(spans, s)
+		blocks = append(blocks, b)
+		spans = append(spans, s)
 		if b.Type == "dynamic" {
 			closeList()
 			lists = append(lists, c.forExpression(b, s))
@@ -69,7 +71,8 @@ func (c *conversion) forExpression(b *hclsyntax.Block, whole span) string {
 	if iterator := argument(b.Body, "iterator"); iterator != nil {
 		value = cmp.Or(hcl.ExprAsKeyword(iterator), value)
 	}
-	object, key := c.objectOf(content), value+"_key"
+	object := c.objectOf(content)
+	key := value + "_key"
 	for strings.Contains(c.file.text(object), key) {
 		key += "_"
 	}
@@ -81,9 +84,11 @@ func (c *conversion) forExpression(b *hclsyntax.Block, whole span) string {
 			case "value":
 				edits = append(edits, edit{p.span(0, 2), value})
 			case "key":
-				edits, variables = append(edits, edit{p.span(0, 2), key}), key+", "+value
+				edits = append(edits, edit{p.span(0, 2), key})
+				variables = key + ", " + value
 			default:
-				edits, variables = append(edits, edit{p.span(0, 1), fmt.Sprintf("({ key = %s, value = %s })", key, value)}), key+", "+value
+				edits = append(edits, edit{p.span(0, 1), fmt.Sprintf("({ key = %s, value = %s })", key, value)})
+				variables = key + ", " + value
 			}
 		}
 	}

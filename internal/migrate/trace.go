@@ -28,7 +28,8 @@ func (t trace) follow(s site, at place, n nesting) {
 		t.leave(s, n)
 		return
 	}
-	inner, outer := at[0], at[1]
+	inner := at[0]
+	outer := at[1]
 	if loop, ok := outer.(*hclsyntax.ForExpr); ok && loop.CollExpr == inner && len(n) > 0 {
 		t.checkKnown(s, inner)
 		for _, p := range pathsFromElement(loop) {

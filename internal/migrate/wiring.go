@@ -31,7 +31,8 @@ type handover struct {
 }
 
 func (r *release) findProviders() {
-	alias, ok := "", true
+	alias := ""
+	ok := true
 	if e := argument(r.Body, "provider"); e != nil {
 		alias, ok = helmAlias(e)
 	}

@@ -103,7 +103,8 @@ func idOf(key string) id {
 	o.kind, o.name, _ = strings.Cut(key, "/")
 	o.kind, o.group, _ = strings.Cut(o.kind, ".")
 	if namespace, name, ok := strings.Cut(o.name, "/"); ok {
-		o.namespace, o.name = namespace, name
+		o.namespace = namespace
+		o.name = name
 	}
 	return o
 }

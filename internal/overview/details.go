@@ -35,7 +35,8 @@ func (c *Change) ReadDetails(details string) {
 	for line := range strings.SplitSeq(details, "\n") {
 		key, stays := strings.CutSuffix(line, stayingSuffix)
 		if i := slices.Index(c.Deleted, key); stays && i >= 0 {
-			c.Deleted, c.Staying = slices.Delete(c.Deleted, i, i+1), append(c.Staying, key)
+			c.Deleted = slices.Delete(c.Deleted, i, i+1)
+			c.Staying = append(c.Staying, key)
 		} else if match := hookLine.FindStringSubmatch(line); match != nil {
 			c.Hooks = append(c.Hooks, Hook{Event: match[1], Key: match[2]})
 		}
@@ -83,7 +84,8 @@ func Wrap(line string) []string {
 		if end < LineLimit/2 {
 			end = len(strings.ToValidUTF8(line[:LineLimit], ""))
 		}
-		lines, line = append(lines, line[:end]), lead+line[end:]
+		lines = append(lines, line[:end])
+		line = lead + line[end:]
 	}
 	return append(lines, line)
 }

@@ -60,7 +60,8 @@ const loadBalancer = "LoadBalancer"
 
 // service describes the type of a Service, and the source ranges of a load balancer.
 func (e exposure) service() string {
-	from, to := e.serviceType(e.before), e.serviceType(e.after)
+	from := e.serviceType(e.before)
+	to := e.serviceType(e.after)
 	change, differs := diff.Between(from, to)
 	if !differs || from != nil && isIgnored(to) {
 		if ranges := e.difference(e.sourceRanges); ranges != "" && mayBalance(to) {
@@ -162,15 +163,18 @@ func ingressHosts(ingress any) []any {
 // difference names the items that a list gains and loses. For a new or deleted object, it names all of them.
 func (e exposure) difference(listOf func(object any) []any) string {
 	change, _ := diff.Between(listOf(e.before), listOf(e.after))
-	from, to := jsonvalue.Items(change.Before), jsonvalue.Items(change.After)
-	gained, lost := onlyIn(to, from), onlyIn(from, to)
+	from := jsonvalue.Items(change.Before)
+	to := jsonvalue.Items(change.After)
+	gained := onlyIn(to, from)
+	lost := onlyIn(from, to)
 	switch {
 	case len(gained)+len(lost) == 0:
 		return ""
 	case e.before == nil || e.after == nil:
 		return fitting(slices.Concat(gained, lost), itemWidth-len(idOf(e.key).kind+idOf(e.key).name))
 	case slices.ContainsFunc(to, isIgnored):
-		gained, lost = onlyIn(slices.DeleteFunc(to, isIgnored), from), nil
+		gained = onlyIn(slices.DeleteFunc(to, isIgnored), from)
+		lost = nil
 	}
 	var parts []string
 	for _, items := range [][]string{phrase.Indented("+ ", gained), phrase.Indented("- ", lost)} {
@@ -183,7 +187,8 @@ func (e exposure) difference(listOf func(object any) []any) string {
 
 // onlyIn returns the items of a list that another one lacks, as texts and without repetition.
 func onlyIn(list, other []any) []string {
-	known, printed := map[string]bool{}, map[string]bool{}
+	known := map[string]bool{}
+	printed := map[string]bool{}
 	for _, item := range other {
 		known[plain(diff.Reveal(item))] = true
 	}

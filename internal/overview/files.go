@@ -63,14 +63,18 @@ const maxMatchedLines = 3000
 // changedLines counts the lines that a file gains and loses. In a very long change, it misses lines that move.
 func changedLines(before, after []string) string {
 	for len(before) > 0 && len(after) > 0 && before[0] == after[0] {
-		before, after = before[1:], after[1:]
+		before = before[1:]
+		after = after[1:]
 	}
 	for len(before) > 0 && len(after) > 0 && before[len(before)-1] == after[len(after)-1] {
-		before, after = before[:len(before)-1], after[:len(after)-1]
+		before = before[:len(before)-1]
+		after = after[:len(after)-1]
 	}
-	same, bound := 0, ""
+	same := 0
+	bound := ""
 	if len(before)*len(after) > maxMatchedLines*maxMatchedLines {
-		same, bound = min(commonLines(before, after), max(len(before), len(after))-1), "at least "
+		same = min(commonLines(before, after), max(len(before), len(after))-1)
+		bound = "at least "
 	} else {
 		for _, block := range difflib.NewMatcher(before, after).GetMatchingBlocks() {
 			same += block.Size

@@ -39,7 +39,8 @@ func (i *images) add(c Change, s states) bool {
 	if len(changes) == 0 {
 		return false
 	}
-	pods, old := podsOf(c.Entries[s.key]), podsWithOldImage(s)
+	pods := podsOf(c.Entries[s.key])
+	old := podsWithOldImage(s)
 	if s.before == nil {
 		pods = ""
 	} else if old != "" {
@@ -85,12 +86,14 @@ func podsWithOldImage(s states) string {
 
 // imageChanges returns a text for each image of an object that changes.
 func imageChanges(s states) []string {
-	before, after := imagesOf(s.key, s.before), imagesOf(s.key, s.after)
+	before := imagesOf(s.key, s.before)
+	after := imagesOf(s.key, s.after)
 	places := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 	slices.Sort(places)
 	var pairs [][2]any
 	for _, place := range slices.Compact(places) {
-		was, is := before[place], after[place]
+		was := before[place]
+		is := after[place]
 		// A further container with a known image brings nothing new, nor does another name.
 		if known := was == nil && hasImage(before, is) || is == nil && hasImage(after, was); !known {
 			pairs = append(pairs, [2]any{was, is})
@@ -103,7 +106,8 @@ func imageChanges(s states) []string {
 		if !differs {
 			continue
 		}
-		was, is := plain(change.Before), plain(change.After)
+		was := plain(change.Before)
+		is := plain(change.After)
 		text := fromTo(was, is)
 		if s.noValues || withheld()[was] || withheld()[is] {
 			text = "image " + change.Verb()
@@ -118,7 +122,8 @@ func imageChanges(s states) []string {
 // withheldWords returns the words that the changed fields do not print. If only one side masks a value, the
 // other one would reveal it.
 func (s states) withheldWords() map[string]bool {
-	withheld, printed := map[string]bool{}, map[string]bool{}
+	withheld := map[string]bool{}
+	printed := map[string]bool{}
 	addWords := func(words map[string]bool, value any) {
 		for _, text := range jsonvalue.Texts(value) {
 			for _, one := range word.FindAllString(text, -1) {
@@ -205,7 +210,8 @@ func (r reference) String() string {
 
 // fromTo describes the change of an image. It prints a repository that stays only once.
 func fromTo(before, after string) string {
-	was, is := referenceOf(before), referenceOf(after)
+	was := referenceOf(before)
+	is := referenceOf(after)
 	switch {
 	case before == "":
 		return is.String() + " (new)"

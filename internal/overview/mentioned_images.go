@@ -30,7 +30,9 @@ func isImage(setting, text string) bool {
 	if match == nil {
 		return false
 	}
-	registry, repository, version := match[1], match[2], match[3]
+	registry := match[1]
+	repository := match[2]
+	version := match[3]
 	const digits = "0123456789"
 	switch {
 	case strings.Trim(repository, digits+".") == "":
@@ -101,7 +103,8 @@ func mentionChanges(s states, containersBefore, containersAfter map[string]any) 
 		}
 		return images
 	}
-	before, after := mentionedImages(s.key, s.before), mentionedImages(s.key, s.after)
+	before := mentionedImages(s.key, s.before)
+	after := mentionedImages(s.key, s.after)
 	removed := only(before, after)
 	added := only(after, before)
 	removedCounts := countByShortName(removed)

@@ -111,7 +111,8 @@ func (c Change) onlyBoundBy(o id, binding, other any, objects, otherObjects map[
 // boundBy returns the role of a binding and its sorted subjects.
 func boundBy(o id, binding any) (role string, subjects []string) {
 	for _, subject := range jsonvalue.Items(jsonvalue.At(binding, "subjects")) {
-		kind, name := plain(jsonvalue.At(subject, "kind")), plain(jsonvalue.At(subject, "name"))
+		kind := plain(jsonvalue.At(subject, "kind"))
+		name := plain(jsonvalue.At(subject, "name"))
 		if kind == "ServiceAccount" {
 			name = cmp.Or(plain(jsonvalue.At(subject, "namespace")), o.namespace) + "/" + name
 		}
@@ -180,10 +181,13 @@ func (p Permissions) summary(name string) string {
 		grants     []grant
 		mark, verb string
 	}{{p.gained, signs[0], "gains"}, {p.lost, signs[1], "loses"}, {p.kept, keeps, keeps}} {
-		more, named := 0, false
+		more := 0
+		named := false
 		for _, g := range list.grants {
 			if more == 0 && (len(parts) == 0 || len(g.text) <= room) {
-				parts, room, named = append(parts, list.mark+" "+g.text), room-len(g.text)-len("; + "), true
+				parts = append(parts, list.mark+" "+g.text)
+				room = room - len(g.text) - len("; + ")
+				named = true
 			} else {
 				more += g.count
 			}

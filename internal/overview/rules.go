@@ -51,7 +51,8 @@ func allowedBy(role any) permissionSet {
 
 // hasWider reports whether another permission of the set includes one, by a wildcard or for all names.
 func (s permissionSet) hasWider(p permission) bool {
-	apiGroups, resources := []string{p.group, "*"}, []string{p.resource, "*"}
+	apiGroups := []string{p.group, "*"}
+	resources := []string{p.resource, "*"}
 	if p.group == urlGroup {
 		apiGroups = apiGroups[:1]
 		for i := range len(p.resource) {
@@ -76,8 +77,11 @@ func (s permissionSet) hasWider(p permission) bool {
 
 // compareRoles returns what a role gains and loses, and what it keeps of the wider permissions that it loses.
 func compareRoles(before, after any) (gained, lost, kept []grant) {
-	was, is := allowedBy(before), allowedBy(after)
-	plus, minus, narrowed := maps.Clone(is), maps.Clone(was), maps.Clone(is)
+	was := allowedBy(before)
+	is := allowedBy(after)
+	plus := maps.Clone(is)
+	minus := maps.Clone(was)
+	narrowed := maps.Clone(is)
 	maps.DeleteFunc(plus, func(p permission, _ bool) bool { return was[p] || was.hasWider(p) })
 	maps.DeleteFunc(minus, func(p permission, _ bool) bool { return is[p] || is.hasWider(p) })
 	maps.DeleteFunc(narrowed, func(p permission, _ bool) bool { return !was.hasWider(p) })

@@ -33,13 +33,16 @@ func (c Change) SecretLines(isSecret func(text string) bool) []string {
 		if c.Unknown[key] || c.Privacy(key).NoValues {
 			continue
 		}
-		before, after := jsonvalue.Object(c.Before[key]), jsonvalue.Object(c.After[key])
-		from, to := textsOf(before, isSecret), textsOf(after, isSecret)
+		before := jsonvalue.Object(c.Before[key])
+		after := jsonvalue.Object(c.After[key])
+		from := textsOf(before, isSecret)
+		to := textsOf(after, isSecret)
 		if len(from)+len(to) == 0 || !c.printsSecret(key, isSecret) {
 			continue
 		}
 		for _, pointer := range jsonvalue.Union(slices.Sorted(maps.Keys(from)), slices.Sorted(maps.Keys(to))) {
-			was, is := from[pointer], to[pointer]
+			was := from[pointer]
+			is := to[pointer]
 			side := secretBoth
 			switch {
 			case named[cmp.Or(was, is)] && named[cmp.Or(is, was)]:
@@ -85,9 +88,12 @@ func textsOf(content any, choose func(text string) bool) map[string]string {
 // SecretTexts returns the texts of the fields that the lines of [Change.SecretLines] name. complete is false if
 // a line names a field that does not exist.
 func (c Change) SecretTexts(details string) (texts map[string]bool, complete bool) {
-	texts, complete = map[string]bool{}, true
+	texts = map[string]bool{}
+	complete = true
 	for _, match := range secretLine.FindAllStringSubmatch(wrappedLine.ReplaceAllString(details, ""), -1) {
-		key, side, pointer := match[1], match[2], strings.TrimSpace(match[3])
+		key := match[1]
+		side := match[2]
+		pointer := strings.TrimSpace(match[3])
 		for other, objects := range map[string]map[string]string{secretAfter: c.Before, secretBefore: c.After} {
 			if side != other {
 				text, exists := textsOf(jsonvalue.Object(objects[key]), func(string) bool { return true })[pointer]

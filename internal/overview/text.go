@@ -110,11 +110,13 @@ func joined(lines []string) string {
 
 // omitLast counts the last item instead of naming it. That item may be a count itself.
 func (s *section) omitLast() {
-	last, n := len(s.items)-1, 0
+	last := len(s.items) - 1
+	n := 0
 	if _, err := fmt.Sscanf(s.items[last], omittedLine, &n); err != nil {
 		n = 1
 	}
-	s.items, s.omitted = s.items[:last], s.omitted+n
+	s.items = s.items[:last]
+	s.omitted = s.omitted + n
 }
 
 // groups collects values by key, and keeps the keys in the order of their first use.

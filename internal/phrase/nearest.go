@@ -11,7 +11,8 @@ func Nearest(name string, known []string) (nearest string) {
 	least := len(name)/3 + 1
 	for _, other := range slices.Sorted(slices.Values(known)) {
 		if d := EditDistance(strings.ToLower(name), strings.ToLower(other)); d < least {
-			nearest, least = other, d
+			nearest = other
+			least = d
 		}
 	}
 	return nearest

@@ -31,7 +31,8 @@ func summaryOf(rec *record.Record, about *health.Report) summary {
 		AppVersion: rec.ChartInfo.AppVersion, Updated: rec.Updated.Truncate(time.Second),
 	}
 	if rec.Chart {
-		s.Chart, s.ChartVersion = rec.ChartName, rec.Artifact.Revision
+		s.Chart = rec.ChartName
+		s.ChartVersion = rec.Artifact.Revision
 	}
 	return s
 }

@@ -53,7 +53,8 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 func (r *blueprintResource) planContent(
 	ctx context.Context, plan *blueprintModel, state blueprintModel, prior *blueprint.Private, diags *diag.Diagnostics,
 ) bool {
-	cluster, creates := plan.Cluster.ValueString(), prior == nil
+	cluster := plan.Cluster.ValueString()
+	creates := prior == nil
 	e, connectErr := r.data.engineOf(ctx, cluster)
 	if connectErr == nil && prior != nil && (state.identity() != plan.identity() || state.storage() != plan.storage()) {
 		prior = nil

@@ -156,7 +156,9 @@ func (m *blueprintModel) setID() {
 
 // setContent sets the files, and the attributes that depend on them.
 func (m *blueprintModel) setContent(files map[string]string, digest string) {
-	m.Files, m.Digest, m.Version = textsValue(files), types.StringValue(digest), types.StringUnknown()
+	m.Files = textsValue(files)
+	m.Digest = types.StringValue(digest)
+	m.Version = types.StringUnknown()
 	if m.isIdentityKnown() {
 		m.Version = types.StringValue(blueprint.VersionName(m.Name.ValueString(), digest))
 	}
@@ -167,7 +169,9 @@ func (m *blueprintModel) setUnknown(ctx context.Context) {
 	if len(values.UnknownNames(ctx, map[string]attr.Value{"directory": m.Directory})) > 0 {
 		m.Files = types.MapUnknown(types.StringType)
 	}
-	m.Digest, m.Version, m.WhatChanges = types.StringUnknown(), types.StringUnknown(), types.StringUnknown()
+	m.Digest = types.StringUnknown()
+	m.Version = types.StringUnknown()
+	m.WhatChanges = types.StringUnknown()
 }
 
 // setOverview plans the attribute "what_changes" from the files in state.

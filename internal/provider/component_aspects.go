@@ -45,7 +45,8 @@ func (m componentModel) unknownSettings(ctx context.Context) []string {
 
 // without returns the attributes that a user can set, except for some.
 func (m componentModel) without(names []string) map[string]attr.Value {
-	attributes, schema := attributesOf(reflect.ValueOf(m)), componentSchema()
+	attributes := attributesOf(reflect.ValueOf(m))
+	schema := componentSchema()
 	maps.DeleteFunc(attributes, func(name string, _ attr.Value) bool {
 		attribute, ok := schema.Attributes[name]
 		return slices.Contains(names, name) || ok && attribute.IsComputed()

@@ -103,7 +103,9 @@ func withCredentials(registries source.Registries, own source.Registry, from sou
 		merged := registries.For(address)
 		merged.URL = address
 		if own.Username != "" || own.Password != "" {
-			merged.Username, merged.Password, merged.Token = own.Username, own.Password, ""
+			merged.Username = own.Username
+			merged.Password = own.Password
+			merged.Token = ""
 			if own.PassCredentials && !merged.PassCredentials {
 				// A resource cannot send the secret headers of the provider to other hosts.
 				merged.Headers = nil
@@ -111,10 +113,12 @@ func withCredentials(registries source.Registries, own source.Registry, from sou
 			merged.PassCredentials = own.PassCredentials
 		}
 		if own.CACertificate != "" {
-			merged.CACertificate, merged.Insecure = own.CACertificate, false
+			merged.CACertificate = own.CACertificate
+			merged.Insecure = false
 		}
 		if own.ClientCertificate != "" {
-			merged.ClientCertificate, merged.ClientKey = own.ClientCertificate, own.ClientKey
+			merged.ClientCertificate = own.ClientCertificate
+			merged.ClientKey = own.ClientKey
 		}
 		all = append(all, merged)
 	}

@@ -18,7 +18,8 @@ import (
 //
 // Terraform does not tell a provider which values are sensitive, so their keys have to.
 func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
-	secrets, variables := redact.New(), redact.New()
+	secrets := redact.New()
+	variables := redact.New()
 	var versions [][]any
 	for _, m := range models {
 		if m == nil {

@@ -31,7 +31,8 @@ func importIDOf(text string) (importID, bool) {
 	rest, helm := strings.CutPrefix(text, fromHelm)
 	inCluster, qualifiedName, hasCluster := strings.Cut(rest, ":")
 	if !hasCluster {
-		inCluster, qualifiedName = "", rest
+		inCluster = ""
+		qualifiedName = rest
 	}
 	namespace, name, ok := strings.Cut(qualifiedName, "/")
 	id := importID{Identity: component.Identity{Cluster: inCluster, Namespace: namespace, Name: name}, helm: helm}

@@ -14,7 +14,8 @@ import (
 // renderedWarning returns the overview of an apply with render_at_apply. The plans before it only had an estimate,
 // which is wrong if a kind has come or gone since.
 func renderedWarning(applied *plan.Plan) fault.Warning {
-	text, disruptions := "", []string(nil)
+	text := ""
+	disruptions := []string(nil)
 	if !applied.NothingToDo {
 		text, _ = applied.Preview.Overview()
 		disruptions = preview.Disruptions(applied.Preview.Change())

@@ -100,7 +100,8 @@ func assignmentsOf(attribute string, entries types.List) []component.Assignment 
 	for i, element := range entries.Elements() {
 		entry, _ := element.(types.Object)
 		a := assignmentOf(entry)
-		a.Attribute, a.Index = attribute, i
+		a.Attribute = attribute
+		a.Index = i
 		all = append(all, a)
 	}
 	return all

@@ -65,7 +65,8 @@ func (m componentModel) source(ctx context.Context) (givenSource, []string) {
 func readSource[M interface{ given(string) givenSource }](
 	ctx context.Context, name string, child types.Object, namespace string,
 ) (givenSource, []string) {
-	model, unknown := values.ObjectAs[M](child), unknownIn(ctx, "source."+name, child)
+	model := values.ObjectAs[M](child)
+	unknown := unknownIn(ctx, "source."+name, child)
 	if model == nil || len(unknown) > 0 {
 		return givenSource{}, unknown
 	}

@@ -87,7 +87,8 @@ func (k misplacedKey) ValidateDynamic(ctx context.Context, req validator.Dynamic
 		return
 	}
 	last, _ := req.Path.Steps().LastStep()
-	name, advice := last.String(), k.advice
+	name := last.String()
+	advice := k.advice
 	if k.beside {
 		var right attr.Value
 		resp.Diagnostics.Append(req.Config.GetAttribute(ctx, path.Root(name), &right)...)

@@ -96,7 +96,8 @@ func eventOf(id component.Identity, end outcome) fluxEvent {
 	}
 	event.ReportingInstance, _ = os.Hostname() // the field is optional
 	if end.err != nil {
-		event.Severity, event.Reason = "error", end.operation.failed
+		event.Severity = "error"
+		event.Reason = end.operation.failed
 		event.Message = "component " + id.String() + ": " + fault.Headline(end.err)
 	}
 	if end.revision != "" {

@@ -108,10 +108,13 @@ func (m *overviewModel) setReports(reports []*health.Report) {
 	}
 	worst := health.Worst(reports)
 	if worst == nil {
-		m.Ready, m.Message = types.BoolValue(false), types.StringValue("no component exists")
+		m.Ready = types.BoolValue(false)
+		m.Message = types.StringValue("no component exists")
 		return
 	}
-	m.Ready, m.Health, m.Message = types.BoolValue(worst.Health.Good()), types.StringValue(string(worst.Health)), types.StringValue("")
+	m.Ready = types.BoolValue(worst.Health.Good())
+	m.Health = types.StringValue(string(worst.Health))
+	m.Message = types.StringValue("")
 	if !worst.Health.Good() {
 		m.Message = types.StringValue(worst.Component + " is " + string(worst.Health) + ": " + worst.Message)
 	}

@@ -87,7 +87,8 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		addError(&resp.Diagnostics, err)
 		return
 	}
-	model.ID, model.Digest = types.StringValue(component.String()), types.StringValue(rendering.Digest)
+	model.ID = types.StringValue(component.String())
+	model.Digest = types.StringValue(rendering.Digest)
 	model.Objects, model.chartModel = textsValue(rendering.Objects), chartModelOf(rendering.ChartInfo)
 	notes, problems := types.ListValueFrom(ctx, types.StringType, append([]string{}, rendering.Notes...))
 	resp.Diagnostics.Append(problems...)

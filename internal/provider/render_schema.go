@@ -11,7 +11,8 @@ import (
 // inputs, with their validators.
 func renderSchema() schema.Schema {
 	component := componentSchema()
-	attributes, blocks := map[string]schema.Attribute{}, map[string]schema.Block{}
+	attributes := map[string]schema.Attribute{}
+	blocks := map[string]schema.Block{}
 	for _, name := range renderInputs() {
 		if attribute, ok := component.Attributes[name]; ok {
 			attributes[name] = withoutMisplacedKeys(attribute)

@@ -130,15 +130,19 @@ func (d *statusDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 // setReport sets the attributes from a report.
 func (m *statusModel) setReport(report *health.Report) {
 	element := types.ObjectType{AttrTypes: objectStatusTypes()}
-	m.Exists, m.Ready = types.BoolValue(report.Exists), types.BoolValue(false)
-	m.Objects, m.Unready = types.MapNull(element), types.MapNull(types.StringType)
+	m.Exists = types.BoolValue(report.Exists)
+	m.Ready = types.BoolValue(false)
+	m.Objects = types.MapNull(element)
+	m.Unready = types.MapNull(types.StringType)
 	if !report.Exists {
 		return
 	}
 	m.Health = types.StringValue(string(report.Health))
-	m.Status, m.Reason = types.StringValue(report.Status), types.StringValue(report.Reason)
+	m.Status = types.StringValue(report.Status)
+	m.Reason = types.StringValue(report.Reason)
 	m.Revision, m.Updated = types.Int64Value(report.Revision), types.StringValue(report.Updated.UTC().Format(time.RFC3339))
-	objects, unready := map[string]attr.Value{}, map[string]attr.Value{}
+	objects := map[string]attr.Value{}
+	unready := map[string]attr.Value{}
 	for _, about := range report.Objects {
 		objects[about.Key] = types.ObjectValueMust(element.AttrTypes, map[string]attr.Value{
 			"phase": types.StringValue(about.Phase), "state": types.StringValue(about.State), "message": types.StringValue(about.Message),
@@ -147,6 +151,7 @@ func (m *statusModel) setReport(report *health.Report) {
 			unready[about.Key] = types.StringValue(about.State + ": " + about.Message)
 		}
 	}
-	m.Objects, m.Unready = types.MapValueMust(element, objects), types.MapValueMust(types.StringType, unready)
+	m.Objects = types.MapValueMust(element, objects)
+	m.Unready = types.MapValueMust(types.StringType, unready)
 	m.Ready = types.BoolValue(report.Health.Good())
 }

@@ -19,7 +19,8 @@ func isCommand(text string, key, value span) bool {
 	if value.start < key.end || value.end-value.start >= largeValue {
 		return false
 	}
-	setting, rest := text[key.start:value.start], text[value.start:]
+	setting := text[key.start:value.start]
+	rest := text[value.start:]
 	if program := backticks.FindStringSubmatch(rest); program != nil {
 		return shellSetting.MatchString(setting) && !looksRandom(program[1])
 	}

@@ -19,7 +19,9 @@ func CredentialVariables(values any) []string {
 // UnmatchedVariables returns the [CredentialVariables] that two versions of some values do not share. In their
 // place, the other version has a password that the values may not tell, such as the default of a chart.
 func UnmatchedVariables(before, after any) []string {
-	was, is, surplus := CredentialVariables(before), CredentialVariables(after), map[string]int{}
+	was := CredentialVariables(before)
+	is := CredentialVariables(after)
+	surplus := map[string]int{}
 	for _, name := range was {
 		surplus[name]--
 	}

@@ -150,7 +150,10 @@ func reversed(text string) string {
 // sums returns the checksums that templates compute of a text.
 func sums(text string) []string {
 	raw := []byte(text)
-	ofMD5, ofSHA1, ofSHA256, ofSHA512 := md5.Sum(raw), sha1.Sum(raw), sha256.Sum256(raw), sha512.Sum512(raw)
+	ofMD5 := md5.Sum(raw)
+	ofSHA1 := sha1.Sum(raw)
+	ofSHA256 := sha256.Sum256(raw)
+	ofSHA512 := sha512.Sum512(raw)
 	var all []string
 	for _, sum := range [][]byte{ofMD5[:], ofSHA1[:], ofSHA256[:], ofSHA512[:]} {
 		all = append(all, hex.EncodeToString(sum), base64.StdEncoding.EncodeToString(sum))
@@ -167,7 +170,8 @@ func base64Cores(text string) []string {
 		for _, encoding := range []*base64.Encoding{base64.RawStdEncoding, base64.RawURLEncoding} {
 			encoded := encoding.EncodeToString(padded)
 			// Leave out characters that also contain bits of a neighbour.
-			from, to := (before*8+5)/6, len(padded)*8/6
+			from := (before*8 + 5) / 6
+			to := len(padded) * 8 / 6
 			if core := encoded[from:to]; len(core) >= shortestCore {
 				cores = append(cores, core)
 			}
@@ -190,7 +194,8 @@ func (f form) in(text string, at, limit int) (start, end int) {
 	if same < min(len(f.text), certain) {
 		return 0, 0
 	}
-	start, end = at, at+same
+	start = at
+	end = at + same
 	if f.word && (start > 0 && isAlphanumeric(text[start-1]) || end < len(text) && isAlphanumeric(text[end])) {
 		return 0, 0
 	}

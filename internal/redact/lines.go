@@ -41,7 +41,8 @@ func (r *Redactor) findsOnlyWholeGuesses(text string) bool {
 			if _, end := f.in(text, at, at); end == 0 || r.isExempt(f) {
 				continue
 			}
-			hasLines, isCut := strings.Contains(strings.TrimSpace(f.of), "\n"), !strings.HasPrefix(text[at:], f.text)
+			hasLines := strings.Contains(strings.TrimSpace(f.of), "\n")
+			isCut := !strings.HasPrefix(text[at:], f.text)
 			if !r.guessed[f.of] || hasLines || isCut {
 				return false
 			}

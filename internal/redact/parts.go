@@ -46,16 +46,19 @@ func (p Parts) RedactLines(lines []string) []string {
 
 // redactToken masks a text without white space, from its first secret word to its last one.
 func (p Parts) redactToken(token string) string {
-	start, end := len(token), 0
+	start := len(token)
+	end := 0
 	for at := 0; at+partLength <= len(token); at++ {
 		if run := token[at : at+partLength]; strings.Contains(p.fields, run) && !strings.Contains(p.public, run) {
-			start, end = min(start, at), at+partLength
+			start = min(start, at)
+			end = at + partLength
 		}
 	}
 	for _, at := range append(words.FindAllStringIndex(token, -1), punctuated.FindAllStringIndex(token, -1)...) {
 		word := token[at[0]:at[1]]
 		if len(word) >= shortest && !isCommon(word) && hasWord(p.fields, word) && !hasWord(p.public, word) {
-			start, end = min(start, at[0]), max(end, at[1])
+			start = min(start, at[0])
+			end = max(end, at[1])
 		}
 	}
 	if end == 0 {

@@ -121,7 +121,10 @@ func (r *Redactor) addText(text string, as certainty, name nameness) {
 		return
 	}
 	if r.known == nil {
-		r.known, r.guessed, r.names, r.forms = map[string]bool{}, map[string]bool{}, map[string]bool{}, map[[shortest]byte][]form{}
+		r.known = map[string]bool{}
+		r.guessed = map[string]bool{}
+		r.names = map[string]bool{}
+		r.forms = map[[shortest]byte][]form{}
 	}
 	if name == mayBeName {
 		r.names[text] = true
@@ -166,7 +169,8 @@ func (r *Redactor) Redact(text string) string {
 			out.WriteString(text[written:start])
 			out.WriteString(Redacted)
 		}
-		at, written = end, end
+		at = end
+		written = end
 	}
 	if written == 0 {
 		return text
@@ -196,7 +200,8 @@ func (r *Redactor) match(text string, at, limit int) (start, end int) {
 			continue
 		}
 		if from, to := f.in(text, at, limit); to > end {
-			start, end = from, to
+			start = from
+			end = to
 		}
 	}
 	return start, end
@@ -275,7 +280,8 @@ func (r *Redactor) holds(text string, short bool) bool {
 func (r *Redactor) prepare() {
 	for _, text := range r.fresh {
 		for _, f := range formsOf(text) {
-			f.of, f.word = text, f.word || r.known[text] && !f.run
+			f.of = text
+			f.word = f.word || r.known[text] && !f.run
 			start := [shortest]byte([]byte(f.text))
 			r.forms[start] = append(r.forms[start], f)
 		}

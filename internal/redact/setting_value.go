@@ -95,7 +95,8 @@ func assignedValue(text string, key span, before, between string) span {
 	// Images, hosts and ARNs have a colon without a space, too.
 	isProperty := beginsLine && strings.HasSuffix(strings.ToLower(text[key.start:key.end]), "password")
 	isName := between == ":" && !isProperty && !blockHeader.MatchString(text[from:])
-	hasColon, form := strings.HasSuffix(strings.TrimSpace(between), ":"), oneWord
+	hasColon := strings.HasSuffix(strings.TrimSpace(between), ":")
+	form := oneWord
 	switch {
 	case isName, strings.Contains(between, "=="), noValue.MatchString(text[from:]):
 		return span{}
@@ -141,7 +142,8 @@ func yamlValue(text string, from, indent int) span {
 	_, below, _ := strings.Cut(text[from:], "\n")
 	next := len(text) - len(below)
 	for line := range strings.Lines(below) {
-		content, end := strings.TrimSpace(line), next+len(strings.TrimRight(line, " \t\r\n"))
+		content := strings.TrimSpace(line)
+		end := next + len(strings.TrimRight(line, " \t\r\n"))
 		next += len(line)
 		if content == "" {
 			continue

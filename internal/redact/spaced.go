@@ -18,7 +18,8 @@ func spacedIn(text string) []spacedText {
 	var runes []rune
 	var offsets []int
 	for offset, r := range text {
-		runes, offsets = append(runes, r), append(offsets, offset)
+		runes = append(runes, r)
+		offsets = append(offsets, offset)
 	}
 	offsets = append(offsets, len(text))
 	var found []spacedText
@@ -45,7 +46,8 @@ const longestSpace = 5
 // the first two, and where they end.
 func spacedBy(width int, runes []rune, at int) (letters []rune, end int) {
 	space := runes[at+1 : at+1+width]
-	letters, end = runes[at:at+1:at+1], at+1
+	letters = runes[at : at+1 : at+1]
+	end = at + 1
 	if isWordRune(space[width-1]) {
 		return letters, end
 	}
@@ -53,7 +55,8 @@ func spacedBy(width int, runes []rune, at int) (letters []rune, end int) {
 		if next+1 < len(runes) && isWordRune(runes[next+1]) {
 			break
 		}
-		letters, end = append(letters, runes[next]), next+1
+		letters = append(letters, runes[next])
+		end = next + 1
 	}
 	return letters, end
 }

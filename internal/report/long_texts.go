@@ -63,7 +63,8 @@ func detailsOf(details, id, path string) []diff.Line {
 	for _, line := range indentedBelow(indentedBelow(all, id), path+":") {
 		sign, text, _ := strings.Cut(line, " ")
 		if sign != "+" && sign != "-" {
-			sign, text = " ", strings.TrimPrefix(line, "  ")
+			sign = " "
+			text = strings.TrimPrefix(line, "  ")
 		}
 		// An earlier version of the provider may have saved the plan.
 		lines = append(lines, diff.Line{Sign: sign, Text: phrase.Visible(redact.WithoutPasswords(text))})

@@ -187,7 +187,8 @@ func wrapped(text, hanging string) string {
 			if end <= len(indent) {
 				break
 			}
-			lines, line = append(lines, line[:end]), indent+strings.TrimLeft(line[end:], " ")
+			lines = append(lines, line[:end])
+			line = indent + strings.TrimLeft(line[end:], " ")
 		}
 		lines = append(lines, line)
 	}
@@ -241,7 +242,8 @@ func (s Section) blocks() []*block {
 	}
 	table := &block{open: "| Action | Object | Details |\n| --- | --- | --- |\n", end: "\n"}
 	if s.Folded {
-		table.open, table.end = "<details><summary>Objects</summary>\n\n"+table.open, "\n</details>\n\n"
+		table.open = "<details><summary>Objects</summary>\n\n" + table.open
+		table.end = "\n</details>\n\n"
 	}
 	folded := &block{open: "<details><summary>Changed fields</summary>\n\n", end: "</details>\n\n"}
 	manifests := &block{open: "<details><summary>Manifests of adopted objects</summary>\n\n", end: "</details>\n\n"}

@@ -48,7 +48,10 @@ func (r *Report) SetMessages(messages []Message) {
 	// The older plan may have failed, too.
 	isOlder := !r.planned.IsZero() && r.planned.Before(messages[0].RunBegan.Truncate(time.Second))
 	if !r.Incomplete || isOlder {
-		r.Components, r.Others, r.Outputs, r.Incomplete = nil, nil, 0, true
+		r.Components = nil
+		r.Others = nil
+		r.Outputs = 0
+		r.Incomplete = true
 	}
 }
 
@@ -72,7 +75,9 @@ var missingMessages = Message{
 func ReadMessages(from io.Reader) ([]Message, error) {
 	var messages []Message
 	var began time.Time
-	reader, isLog, hasRun := asUTF8(from), false, false
+	reader := asUTF8(from)
+	isLog := false
+	hasRun := false
 	for {
 		line, err := reader.ReadBytes('\n')
 		var entry struct {
@@ -85,7 +90,8 @@ func ReadMessages(from io.Reader) ([]Message, error) {
 				began, _ = time.Parse(time.RFC3339, entry.Time) // Without a time, no plan counts as older.
 			}
 			entry.Diagnostic.RunBegan = began
-			isLog, hasRun = true, hasRun || entry.Type != "version"
+			isLog = true
+			hasRun = hasRun || entry.Type != "version"
 			if entry.Type == "diagnostic" && !slices.Contains(messages, entry.Diagnostic) {
 				messages = append(messages, entry.Diagnostic)
 			}

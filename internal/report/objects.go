@@ -29,8 +29,11 @@ func (r *comparison) objects() []Object {
 
 // object describes what happens to one object. The action is empty if nothing happens.
 func (r *comparison) object(id string) Object {
-	o, before, after := Object{ID: id}, r.before, r.after
-	was, is := before.Changes[id], after.Changes[id]
+	o := Object{ID: id}
+	before := r.before
+	after := r.after
+	was := before.Changes[id]
+	is := after.Changes[id]
 	if verb := overview.ParseEntry(was).Verb; verb == overview.Drifted || verb == overview.Missing {
 		o.Drift = verb.String()
 	}
@@ -54,7 +57,8 @@ func (r *comparison) object(id string) Object {
 		return o
 	case was == is:
 		// The attribute "changes" leaves out such objects.
-		o.Action, o.Summary = "update", onlyLabels
+		o.Action = "update"
+		o.Summary = onlyLabels
 	default:
 		entry := overview.ParseEntry(is)
 		if entry.Verb == overview.Recreated && r.change.OnlyRunsAgain(id) {

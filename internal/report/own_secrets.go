@@ -16,7 +16,8 @@ func (r resourceChange) hideOwnSecrets(c *overview.Change, details string) {
 	unknown := !complete || isMarked(r.Change.AfterUnknown, "details") && (hasSecret(c.Before) || hasSecret(c.After))
 	// The details of a replacement are those of a create, and say nothing about the former objects.
 	unknownBefore := actionOf(r.Change.Actions) == "replace" && hasSecret(c.Before)
-	others, before := c.Privacy, c.Before
+	others := c.Privacy
+	before := c.Before
 	c.Privacy = func(id string) diff.Privacy {
 		privacy := others(id)
 		isSecret := privacy.IsSecret

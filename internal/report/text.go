@@ -67,7 +67,8 @@ func textTable(sections []Section, columns int) []string {
 	for _, s := range sections {
 		rows = append(rows, []string{s.Address, s.Version, s.RestartedPods()})
 	}
-	widths, room := make([]int, len(widestCells)), columns
+	widths := make([]int, len(widestCells))
+	room := columns
 	for i, widest := range widestCells {
 		for _, row := range rows {
 			widths[i] = max(widths[i], min(columnsOf(onOneLine(row[i])), widest))

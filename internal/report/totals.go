@@ -83,7 +83,9 @@ func (r *Report) outcome() string {
 	if r.failed() {
 		return "The plan failed."
 	}
-	imports, moves, invocations := r.othersWith(actionImport), r.othersWith(actionMove), r.othersWith(actionInvoke)
+	imports := r.othersWith(actionImport)
+	moves := r.othersWith(actionMove)
+	invocations := r.othersWith(actionInvoke)
 	var sentences []string
 	if changed := r.changed(len(r.Others) - imports - moves - invocations); changed != "" {
 		sentences = append(sentences, "Changes "+changed+".")

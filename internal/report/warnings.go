@@ -54,7 +54,8 @@ func withWarnedRestarts(objects []Object, warnings []Message) []Object {
 			continue
 		}
 		for _, line := range restartLine.FindAllStringSubmatch(m.Detail, -1) {
-			id, pods := line[1], cmp.Or(line[2], "its pods")
+			id := line[1]
+			pods := cmp.Or(line[2], "its pods")
 			if denies := title[1] != ""; denies {
 				pods = ""
 			}

@@ -60,14 +60,15 @@ func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObject
 		return nil, err
 	}
 	for _, removal := range withUnnamedData {
-		d.toKeep, lines = append(d.toKeep, removal.Item.ID), append(lines, removal.Item.Key)
+		d.toKeep = append(d.toKeep, removal.Item.ID)
+		lines = append(lines, removal.Item.Key)
 	}
 
 	passwords := d.passwordSecretsToKeep(live)
 	for _, removal := range removals {
 		if !removal.Orphan && slices.Contains(passwords, removal.Item.ID) {
-			d.toKeep, lines = append(d.toKeep, removal.Item.ID),
-				append(lines, removal.Item.Key+"   may contain a generated password for the data")
+			d.toKeep = append(d.toKeep, removal.Item.ID)
+			lines = append(lines, removal.Item.Key+"   may contain a generated password for the data")
 		}
 	}
 	return lines, nil

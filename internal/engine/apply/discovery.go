@@ -44,8 +44,8 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 
 	// A version that only the former CRD serves is pending until it has left discovery.
 	defined := crd.DefinedTypes(written)
-	pending, limit := slices.Collect(maps.Keys(crd.DefinedTypes(slices.Concat(written, former)))),
-		time.After(r.access.TypesGrace)
+	pending := slices.Collect(maps.Keys(crd.DefinedTypes(slices.Concat(written, former))))
+	limit := time.After(r.access.TypesGrace)
 	for {
 		pending = slices.DeleteFunc(pending, func(gvk schema.GroupVersionKind) bool {
 			_, err := catalog.TypeFor(ctx, gvk)

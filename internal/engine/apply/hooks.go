@@ -29,13 +29,15 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 		}
 
 		// isAmongSteps says whether one of the steps is the planned object itself, and not only a hook with its ID.
-		action, isAmongSteps := planned.Action, false
+		action := planned.Action
+		isAmongSteps := false
 		for _, hook := range hooks.Steps {
 			if hook.Key != planned.Key {
 				continue
 			}
 
-			step, want := *planned, *planned.Want
+			step := *planned
+			want := *planned.Want
 			if hook.IsHookWithSharedID() {
 				// The hook has a manifest of its own. The apply looks up its type, whose version may differ.
 				want = *hook.Want
@@ -61,7 +63,8 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 		// that hook.
 		if !isAmongSteps {
 			rest := *planned
-			rest.Action, rest.Rerun = action, planned.Rerun && planned.Hook == nil
+			rest.Action = action
+			rest.Rerun = planned.Rerun && planned.Hook == nil
 			changes = append(changes, &rest)
 		}
 	}
@@ -124,7 +127,8 @@ func (r *rollout) endEvent(ctx context.Context, step schedule.Step) error {
 func (r *rollout) deleteHooks(ctx context.Context, hooks []*decide.Change) error {
 	items := r.ledger.Record().Keys()
 	for _, hook := range hooks {
-		item, onDeleted := cmp.Or(items[hook.Key], new(record.ItemOf(hook.Want))), r.ledger.Purged
+		item := cmp.Or(items[hook.Key], new(record.ItemOf(hook.Want)))
+		onDeleted := r.ledger.Purged
 		if hook.IsHookWithSharedID() {
 			onDeleted = func(*record.Removal) {} // The entry belongs to the other object.
 		}

@@ -23,7 +23,8 @@ type OwnerLabels struct {
 // ownership labels").
 func (m OwnerLabels) Put(want *Want, owner Owner) *unstructured.Unstructured {
 	obj := want.Object.DeepCopy()
-	labels, annotations := obj.GetLabels(), obj.GetAnnotations()
+	labels := obj.GetLabels()
+	annotations := obj.GetAnnotations()
 	if labels == nil {
 		labels = map[string]string{}
 	}

@@ -42,7 +42,8 @@ func (h Hidden) FindsVariable(text string) bool { return h.Variables != nil && h
 // PrivacyByLine is like [Component.Privacy], but a secret that is only guessed hides just its own line of a text.
 func (c Component) PrivacyByLine(key string) diff.Privacy {
 	privacy := c.Privacy(key)
-	privacy.IsSecret, privacy.WithoutGuesses = c.Hidden.hidesWhole, c.Hidden.withoutGuesses
+	privacy.IsSecret = c.Hidden.hidesWhole
+	privacy.WithoutGuesses = c.Hidden.withoutGuesses
 	return privacy
 }
 

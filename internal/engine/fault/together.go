@@ -59,7 +59,8 @@ func (e *ObjectError) statement() string {
 	text += ": " + e.Err.Error()
 	space := " "
 	if len(e.Lines) > 0 {
-		text, space = text+":\n  "+strings.Join(e.Lines, "\n  "), "\n"
+		text = text + ":\n  " + strings.Join(e.Lines, "\n  ")
+		space = "\n"
 	} else {
 		text = ended(text)
 	}

@@ -77,7 +77,8 @@ type testRun struct {
 
 // hook creates one object, and waits for it if it is a Pod or a Job.
 func (r *testRun) hook(ctx context.Context, test record.Hook) error {
-	s, obj := r.Access, &unstructured.Unstructured{Object: test.Object}
+	s := r.Access
+	obj := &unstructured.Unstructured{Object: test.Object}
 	s.Secrets.AddChoices(object.SecretData(obj))
 	served, err := s.Cluster.Catalog.TypeFor(ctx, obj.GroupVersionKind())
 	if err != nil {
@@ -143,7 +144,8 @@ func (r *testRun) hasCreated(live *unstructured.Unstructured) bool {
 
 // create creates the object of a test, and replaces it with the live one.
 func (r *testRun) create(ctx context.Context, want *component.Want) error {
-	s, rec := r.Access, r.Record
+	s := r.Access
+	rec := r.Record
 	// If this process is killed, Kubernetes deletes the object together with the record.
 	if store := record.OpenStore(s, rec.Namespace, rec.Name); want.ID.Namespace == rec.Namespace {
 		if found, err := store.Load(ctx); err == nil && found != nil {

@@ -30,7 +30,8 @@ type Operator struct {
 
 // Await waits until a running apply has ended, and all objects are ready.
 func (o Operator) Await(ctx context.Context) error {
-	s, started := o.Access.AsProvider(), o.Access.Now()
+	s := o.Access.AsProvider()
+	started := o.Access.Now()
 	var narrator follow.Narrator
 	last, err := follow.Watch(ctx, s, o.Record, o.Timeout, follow.Observer{
 		Changed: func(now *follow.Snapshot) {

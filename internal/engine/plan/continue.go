@@ -19,7 +19,8 @@ func (pl Planner) Continue(
 	req := p.Preview.Request()
 	// Comparisons need the record from before the apply. If this is the second replan, Initial has it already.
 	req.Initial = cmp.Or(req.Initial, req.Record)
-	req.Record, req.Continued = rec, true
+	req.Record = rec
+	req.Continued = true
 	pl.Previewer.FoundExports = exports
 
 	// The templates must see the same kinds as in the plan, even if an earlier wave has installed CRDs.

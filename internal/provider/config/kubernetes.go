@@ -238,7 +238,8 @@ func (b kubernetesBlock) config(getenv func(string) string) (cluster.Config, err
 
 // configPaths selects the kubeconfig files.
 func (b kubernetesBlock) configPaths(config *cluster.Config, getenv func(string) string) error {
-	one, several := getenv("KUBE_CONFIG_PATH"), getenv("KUBE_CONFIG_PATHS")
+	one := getenv("KUBE_CONFIG_PATH")
+	several := getenv("KUBE_CONFIG_PATHS")
 	switch {
 	case b.isSet("config_path") && b.isSet("config_paths"):
 		return b.problem("config_path", "config_path and config_paths are both set: remove one of them")

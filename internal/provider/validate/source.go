@@ -111,7 +111,8 @@ func OneChart() validator.Object {
 	const description = "Either path or name is set."
 	return Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
 		attributes := value.Attributes()
-		local, name := attributes["path"], attributes["name"]
+		local := attributes["path"]
+		name := attributes["name"]
 		set := slices.DeleteFunc([]string{"repository", "name", "version"}, func(name string) bool { return !isSet(attributes[name]) })
 		const rule = "For a local chart, set path. For a chart in a repository, set repository and name."
 		switch {

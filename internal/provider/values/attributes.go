@@ -78,7 +78,8 @@ func ObjectAs[T any](object types.Object) *T {
 		return nil
 	}
 	var model T
-	fields, children := reflect.ValueOf(&model).Elem(), object.Attributes()
+	fields := reflect.ValueOf(&model).Elem()
+	children := object.Attributes()
 	for i := range fields.NumField() {
 		fields.Field(i).Set(reflect.ValueOf(children[fields.Type().Field(i).Tag.Get("tfsdk")]))
 	}

@@ -75,7 +75,8 @@ func Start(t *testing.T, sessionLife time.Duration, api http.Handler) *Cloud {
 		api.ServeHTTP(w, r)
 	}))
 	t.Cleanup(cluster.Close)
-	c.sts, c.Host = sts.URL, cluster.URL
+	c.sts = sts.URL
+	c.Host = cluster.URL
 	c.CA = string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cluster.Certificate().Raw}))
 	return c
 }

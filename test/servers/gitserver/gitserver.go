@@ -43,7 +43,8 @@ func Command(ctx context.Context, args ...string) *exec.Cmd {
 func (s *Server) Git(repository, input string, args ...string) string {
 	s.t.Helper()
 	command := Command(s.t.Context(), args...)
-	command.Dir, command.Stdin = filepath.Join(s.folder, repository), strings.NewReader(input)
+	command.Dir = filepath.Join(s.folder, repository)
+	command.Stdin = strings.NewReader(input)
 	var problems bytes.Buffer
 	command.Stderr = &problems
 	out, err := command.Output()
@@ -67,13 +68,15 @@ func (s *Server) Commit(repository, branch string, files map[string]string) stri
 		fmt.Fprintf(&stream, "from %s^0\ndeleteall\n", ref)
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		content, mode := files[name], "100644"
+		content := files[name]
+		mode := "100644"
 		if commit, ok := strings.CutPrefix(content, "commit:"); ok {
 			fmt.Fprintf(&stream, "M 160000 %s %q\n", commit, name)
 			continue
 		}
 		if target, ok := strings.CutPrefix(content, "link:"); ok {
-			content, mode = target, "120000"
+			content = target
+			mode = "120000"
 		}
 		fmt.Fprintf(&stream, "M %s inline %q\ndata %d\n%s\n", mode, name, len(content), content)
 	}

@@ -49,7 +49,8 @@ func (p *dataPromise) planned(diagnostics []*tfprotov6.Diagnostic) {
 func (p *dataPromise) watch() (check func()) {
 	scope := p.scope
 	p.mu.Lock()
-	scope.Mentions, p.warnings = p.warnings, ""
+	scope.Mentions = p.warnings
+	p.warnings = ""
 	p.mu.Unlock()
 	watch := testcluster.WatchData(p.tb, scope)
 	return func() { watch.ExpectNamedLosses(p.tb, testcluster.NamedLosses(scope.Mentions)) }

@@ -187,9 +187,11 @@ func (d *Dir) run(cmd *exec.Cmd) (Result, error) {
 	}
 	defer os.RemoveAll(temporary)
 	home := cmp.Or(d.machine, temporary)
-	cmd.Dir, cmd.Env = d.path, append([]string{"HOME=" + home, "XDG_CACHE_HOME=" + filepath.Join(home, ".cache"), "TMPDIR=" + temporary}, d.env...)
+	cmd.Dir = d.path
+	cmd.Env = append([]string{"HOME=" + home, "XDG_CACHE_HOME=" + filepath.Join(home, ".cache"), "TMPDIR=" + temporary}, d.env...)
 	var stdout, stderr bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	cmd.Stdout = &stdout
+	cmd.Stderr = &stderr
 	if d.listener != nil {
 		cmd.Stdout = io.MultiWriter(&stdout, d.listener)
 	}

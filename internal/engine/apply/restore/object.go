@@ -86,7 +86,8 @@ func Object(
 	if err != nil {
 		return result, err
 	}
-	result.Live, result.Changed = restored, true
+	result.Live = restored
+	result.Changed = true
 	return result, nil
 }
 

@@ -45,7 +45,10 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	// Some of the failed update remains: its number, the namespaces that it has created, and the values that it has
 	// generated. The backup exists until this record is saved.
 	rec := *r.backup.Record
-	rec.Applies, rec.Holder, rec.ProviderVersion, rec.HasBackup = failed.Applies, failed.Holder, failed.ProviderVersion, true
+	rec.Applies = failed.Applies
+	rec.Holder = failed.Holder
+	rec.ProviderVersion = failed.ProviderVersion
+	rec.HasBackup = true
 	rec.Namespaces, rec.Generated = failed.Namespaces, generated.Restored(rec.Generated, failed.Generated)
 	rec.HelmGeneratedFields = generated.RestoredFields(rec.HelmGeneratedFields, failed.HelmGeneratedFields)
 	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloneMaskedValues(rec.MaskedValues)
@@ -84,9 +87,11 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	// interruption, the latter is unknown.
 	switch {
 	case r.waitInterrupted:
-		rec.Phase, rec.Reason = record.Error, record.ReasonInterrupted
+		rec.Phase = record.Error
+		rec.Reason = record.ReasonInterrupted
 	case rec.Phase != record.Ready, len(r.unready) > 0, r.countUnrestored() > 0:
-		rec.Phase, rec.Reason = record.Error, record.ReasonRolledBack
+		rec.Phase = record.Error
+		rec.Reason = record.ReasonRolledBack
 	}
 	return &rec
 }
@@ -95,7 +100,8 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 // that are restored already.
 func (r *Outcome) unfinishedRecord(failed *record.Record) *record.Record {
 	rec := *failed
-	rec.Phase, rec.Reason = record.Error, record.ReasonRollingBack
+	rec.Phase = record.Error
+	rec.Reason = record.ReasonRollingBack
 	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloneMaskedValues(rec.MaskedValues)
 
 	for _, o := range r.former {
@@ -145,7 +151,8 @@ func (r *Outcome) countUnrestored() int {
 // State returns the state for the record after the rollback. Objects that the rollback could not
 // restore or delete get the state JSON of the failed update.
 func (r *Outcome) State(rec *record.Record) record.State {
-	objects, changes := maps.Clone(r.backup.Objects), maps.Clone(r.backup.Changes)
+	objects := maps.Clone(r.backup.Objects)
+	changes := maps.Clone(r.backup.Changes)
 	before := r.backup.Record.Keys()
 	for _, item := range rec.Inventory {
 		// Such an item comes from the failed update. Planned is empty if the object was never applied.

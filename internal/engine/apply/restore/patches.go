@@ -91,14 +91,16 @@ func (r *Rollback) restorePatches(ctx context.Context) error {
 			Type:     served,
 			Policies: component.Policies{Update: component.UpdatePatch},
 		}
-		want.Policies.StatusHints.ReadyWhen, want.Policies.StatusHints.FailedWhen = item.ReadyWhen, item.FailedWhen
+		want.Policies.StatusHints.ReadyWhen = item.ReadyWhen
+		want.Policies.StatusHints.FailedWhen = item.FailedWhen
 
 		o := &formerObject{change: &decide.Change{Want: want, Action: decide.Patch}}
 		o.live, err = r.Writer.Patch(ctx, o.change, content, r.Ledger)
 		if err != nil {
 			return err
 		}
-		want.Object, r.outcome.patched = o.live, append(r.outcome.patched, o)
+		want.Object = o.live
+		r.outcome.patched = append(r.outcome.patched, o)
 	}
 	return nil
 }

@@ -37,6 +37,7 @@ func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *u
 		// The former object differs in a field that was left out above.
 		return r.recreateFormer(ctx, o, mutable.live)
 	}
-	o.live, o.recreated = mutable.live, true
+	o.live = mutable.live
+	o.recreated = true
 	return nil
 }

@@ -31,7 +31,8 @@ func eventsOf(changes []*decide.Change) (events []event, inWaves []*decide.Chang
 		}
 		at := slices.IndexFunc(events, func(e event) bool { return e.name == change.Event })
 		if at < 0 {
-			at, events = len(events), append(events, event{
+			at = len(events)
+			events = append(events, event{
 				name:       change.Event,
 				hasOwnStep: map[*decide.Change]bool{},
 			})
@@ -57,7 +58,9 @@ func (b *builder) addHooks() {
 
 			// The progress of a hook counts the hooks of its event, instead of the waves.
 			position := b.wave
-			position.Event, position.Number, position.Total = e.name, i+1, len(e.hooks)
+			position.Event = e.name
+			position.Number = i + 1
+			position.Total = len(e.hooks)
 
 			b.addIfAny(Read, []*decide.Change{hook}, isUnreadable)
 			b.steps = append(b.steps, Step{

@@ -25,7 +25,8 @@ func (t *Target) LacksOnlySomeNodes() (counts string, ok bool) {
 	observed := count("observedGeneration") >= t.last.GetGeneration()
 	// With OnDelete, outdated pods are no sign of an unfinished rollout.
 	rolling := object.RollsOut(t.last.Object) && object.HasOutdatedPods(t.last.Object)
-	available, wanted := count("numberAvailable"), count("desiredNumberScheduled")
+	available := count("numberAvailable")
+	wanted := count("desiredNumberScheduled")
 	if !observed || rolling || 2*available < wanted || hasUsersRule(t.hints) {
 		return "", false
 	}

@@ -24,7 +24,8 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 		return false
 	}
 
-	s, served := w.Access.AsProvider(), t.Change.Type
+	s := w.Access.AsProvider()
+	served := t.Change.Type
 	declares, _ := s.Known.DeclaresConditions.LoadOrMake(served.GVK, func() (bool, error) {
 		crdType, err := s.Cluster.Catalog.TypeFor(ctx, crd.Kind.WithVersion("v1"))
 		if err != nil {
@@ -83,7 +84,10 @@ func endGrace(pending map[object.ID]*Target) (ended bool) {
 	for id, t := range pending {
 		if t.Result == unanswered && time.Until(t.graceEnd) <= 0 {
 			// Without these reasons to wait, update accepts the last status, by which the object is ready.
-			t.expectsCondition, t.written, t.newSpec, ended = false, false, false, true
+			t.expectsCondition = false
+			t.written = false
+			t.newSpec = false
+			ended = true
 			t.update(t.last)
 			delete(pending, id)
 		}

@@ -46,7 +46,8 @@ func newPods(ctx context.Context, s *session.Access, t *Target) []*corev1.Pod {
 func latestRevision(
 	ctx context.Context, s *session.Access, live *unstructured.Unstructured,
 ) (metav1.Object, string) {
-	kind, selector := live.GroupVersionKind().GroupKind(), diagnosis.SelectorOf(live)
+	kind := live.GroupVersionKind().GroupKind()
+	selector := diagnosis.SelectorOf(live)
 	observed, _, _ := unstructured.NestedInt64(live.Object, "status", "observedGeneration")
 
 	switch {

@@ -41,7 +41,8 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 	}
 	if !statefulSetOf(t.last).mayBeStuck() {
 		// Earlier advice is out of date, for example because the user has deleted the pod.
-		r.advice, r.forbidden = nil, false
+		r.advice = nil
+		r.forbidden = false
 		return
 	}
 	if r.forbidden {
@@ -50,7 +51,8 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 
 	ctx, cancel := context.WithDeadline(ctx, t.Deadline)
 	defer cancel()
-	r.lastRead, r.advice = time.Now(), nil
+	r.lastRead = time.Now()
+	r.advice = nil
 	pods, err := w.readStuck(ctx, t)
 	if isForbidden(err) {
 		r.forbidden = true
@@ -109,7 +111,8 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 	read.SetUID(pod.UID)
 	read.SetResourceVersion(pod.ResourceVersion)
 
-	r, id := &t.stuckPods, object.ID{Kind: object.PodKind.Kind, Namespace: pod.Namespace, Name: pod.Name}
+	r := &t.stuckPods
+	id := object.ID{Kind: object.PodKind.Kind, Namespace: pod.Namespace, Name: pod.Name}
 	switch err := w.Access.Cluster.DeleteUnchanged(ctx, cluster.PodType, read, cluster.Background); {
 	case err == nil:
 		r.deleted = append(r.deleted, pod.Name)

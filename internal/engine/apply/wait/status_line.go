@@ -40,7 +40,9 @@ func (l *statusLine) tell(ctx context.Context) {
 
 	first := unready[0]
 	if first != l.subject {
-		l.subject, l.cause, l.lastRead = first, "", time.Time{}
+		l.subject = first
+		l.cause = ""
+		l.lastRead = time.Time{}
 	}
 
 	// A terminal shows a wait only after progress.Silence. The reads start just early enough for its first line.

@@ -15,7 +15,8 @@ import (
 // object that the component would have to adopt.
 func (w *Writer) Read(ctx context.Context, change *decide.Change) error {
 	if change.IsPatch() {
-		change.Unreadable, change.Action = false, decide.Patch // [Writer.Patch] reads the object.
+		change.Unreadable = false
+		change.Action = decide.Patch // [Writer.Patch] reads the object.
 		return nil
 	}
 

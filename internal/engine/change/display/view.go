@@ -81,7 +81,9 @@ func (v View) FieldDifferences(set *fieldpath.Set, before, after *unstructured.U
 	}
 
 	var lines []string
-	from, to, seen := v.comparable(before), v.comparable(after), fieldpath.NewSet()
+	from := v.comparable(before)
+	to := v.comparable(after)
+	seen := fieldpath.NewSet()
 	set.Iterate(func(path fieldpath.Path) {
 		path = outermost(path, from, to)
 		// All fields of an added or removed item lead to the same path.
@@ -160,7 +162,8 @@ func (v View) comparable(obj *unstructured.Unstructured) map[string]any {
 	// Of the metadata, only labels and annotations count. kubectl's annotation repeats the whole manifest, and the
 	// API server raises that of a DaemonSet with each new pod template.
 	metadata := map[string]any{}
-	labels, annotations := copied.GetLabels(), copied.GetAnnotations()
+	labels := copied.GetLabels()
+	annotations := copied.GetAnnotations()
 	delete(annotations, object.LastAppliedAnnotation)
 	delete(annotations, appsv1.DeprecatedTemplateGeneration)
 	if len(labels) > 0 {

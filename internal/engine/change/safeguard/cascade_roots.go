@@ -88,8 +88,8 @@ func (g Safeguard) discover(
 	ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern,
 ) ([]object.Type, error) {
 	question := "other custom resources of the kinds in additional_managed_types exist"
-	namespace, service := slices.IndexFunc(roots, cascadeRoot.isNamespace),
-		slices.IndexFunc(roots, cascadeRoot.isAPIService)
+	namespace := slices.IndexFunc(roots, cascadeRoot.isNamespace)
+	service := slices.IndexFunc(roots, cascadeRoot.isAPIService)
 	switch {
 	case namespace >= 0:
 		question = roots[namespace].question()

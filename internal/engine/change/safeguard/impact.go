@@ -82,7 +82,8 @@ func (g Safeguard) Preview(
 	}
 
 	refusesPlan := func(scan scanResult) bool {
-		blocked, hasOwnObjects := len(scan.byOutcome[blocks]) > 0, len(ownByRoot[scan.id]) > 0
+		blocked := len(scan.byOutcome[blocks]) > 0
+		hasOwnObjects := len(ownByRoot[scan.id]) > 0
 		return blocked && (hasOwnObjects || scan.isAPIService())
 	}
 	if slices.ContainsFunc(results, refusesPlan) {
@@ -91,7 +92,8 @@ func (g Safeguard) Preview(
 
 	// A Namespace or CRD that is recreated or purged loses its content, too, so the plan must list that. But
 	// recreations and purges have their own checks, which report obstacles and errors.
-	g.bestEffort, g.isLastCheck = true, true
+	g.bestEffort = true
+	g.isLastCheck = true
 	emptied, _ := g.survey(ctx, rootsAmong(changes, func(c *decide.Change) bool {
 		return isRecreated(c) || c.Policies.PurgeOrder != nil
 	}), nil)

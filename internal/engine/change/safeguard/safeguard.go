@@ -91,14 +91,17 @@ func NewDeletionSafeguard(
 	s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, rec *record.Record,
 ) Safeguard {
 	g := NewSafeguard(s, peers, owner, c, nil)
-	g.title, g.wholeComponent = fmt.Sprintf("Component %s cannot be deleted yet", c), true
-	g.managedTypes, g.resumed = component.ParseTypePatterns(rec.ManagedTypes), rec.Phase == record.Deleting
+	g.title = fmt.Sprintf("Component %s cannot be deleted yet", c)
+	g.wholeComponent = true
+	g.managedTypes = component.ParseTypePatterns(rec.ManagedTypes)
+	g.resumed = rec.Phase == record.Deleting
 	return g
 }
 
 // ForLastCheck returns the safeguard for the check right before the deletion of a type or Namespace.
 func (g Safeguard) ForLastCheck() Safeguard {
-	g.deletionBegun, g.isLastCheck = true, true
+	g.deletionBegun = true
+	g.isLastCheck = true
 	return g
 }
 
@@ -143,7 +146,8 @@ func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal)
 	// A custom resource can stay for its data, as in a replacement, and the next component takes it over. That is no
 	// reason to keep its operator, so it counts as deleted for the managed types. It still blocks its Namespace or CRD.
 	forManagedTypes := g
-	forManagedTypes.deleted, forManagedTypes.following = maps.Clone(g.deleted), &session.Map[types.UID, bool]{}
+	forManagedTypes.deleted = maps.Clone(g.deleted)
+	forManagedTypes.following = &session.Map[types.UID, bool]{}
 	for _, removal := range removals {
 		if removal.KeepsData {
 			forManagedTypes.deleted[removal.Item.ID] = &removal.Item

@@ -68,7 +68,8 @@ func (g Safeguard) survey(
 	) ([]listing, error) {
 		return g.read(ctx, root, discovered)
 	})
-	r, occupants := g.newRule(discovered), map[cascadeRoot][]*occupant{}
+	r := g.newRule(discovered)
+	occupants := map[cascadeRoot][]*occupant{}
 	unlisted := map[cascadeRoot][]schema.GroupKind{}
 	for i, root := range roots {
 		for _, list := range listings[i] {

@@ -51,7 +51,8 @@ func (t Terminating) Overdue(waited time.Duration) error {
 // while custom resources are terminating. Their finalizers may delete what blocks, as that of a Flux Kustomization
 // deletes its HelmReleases.
 func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanResult, error)) error {
-	began, deadline := g.access.Now(), g.deadline
+	began := g.access.Now()
+	deadline := g.deadline
 	if deadline.IsZero() {
 		deadline = began.Add(g.timeout)
 	}

@@ -35,7 +35,8 @@ func (g Safeguard) withoutOperator(
 
 	// An instance that another component of the run deletes needs no warning. That is only planned, so what follows
 	// from it must not get into the map that the real checks share.
-	g.deletedByPeers, g.following = g.deletedByOthers(), &session.Map[types.UID, bool]{}
+	g.deletedByPeers = g.deletedByOthers()
+	g.following = &session.Map[types.UID, bool]{}
 	results, _ := g.survey(ctx, roots, g.managedTypes)
 
 	for _, scan := range results {

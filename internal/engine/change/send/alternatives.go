@@ -15,7 +15,8 @@ import (
 // other, such as httpGet and tcpSocket in a probe. These are the maps that the manifest has dropped, and the
 // defaults and CA bundles beside a field that it changes.
 func (l leftovers) suspects() *fieldpath.Set {
-	found, changed := fieldpath.NewSet(), fieldpath.NewSet()
+	found := fieldpath.NewSet()
+	changed := fieldpath.NewSet()
 
 	// What the update removes. top is the largest part around the field that the manifest lacks.
 	for path := range l.dropped.Union(l.takenOver).All() {
@@ -86,7 +87,8 @@ func (m merge) dryRunWithoutAlternatives(ctx context.Context) (*unstructured.Uns
 		fewer := removed.Difference(fieldpath.NewSet(path.Copy()))
 		switch other, err := m.dryRunPut(ctx, fewer); {
 		case err == nil:
-			result, removed = other, fewer
+			result = other
+			removed = fewer
 		case cluster.ReasonOf(err) != cluster.Invalid && !cluster.IsImmutable(err):
 			return nil, nil // Nothing proves that the field has to go.
 		}

@@ -37,7 +37,8 @@ func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) 
 	}
 
 	// A new template is not resized: CompareSizes also returns 0 if a size is missing.
-	before, resized := templatesOf(change.Live), templatesOf(change.Object)
+	before := templatesOf(change.Live)
+	resized := templatesOf(change.Object)
 	maps.DeleteFunc(resized, func(name string, template map[string]any) bool {
 		return object.CompareSizes(sizeOf(template), sizeOf(before[name])) == 0
 	})
@@ -54,7 +55,8 @@ func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) 
 	for i := range all {
 		live := &all[i]
 		// For a PVC of no resized template, asked is nil, and so the sizes count as equal.
-		size, asked := sizeOf(live.Object), sizeOf(resized[templateName(live.GetName(), change.ID.Name)])
+		size := sizeOf(live.Object)
+		asked := sizeOf(resized[templateName(live.GetName(), change.ID.Name)])
 		if order := object.CompareSizes(asked, size); order != 0 && live.GetDeletionTimestamp() == nil {
 			class, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
 			pvcs = append(pvcs, ResizedPVC{

@@ -49,9 +49,11 @@ func sizeOf(pvc map[string]any) any {
 // asUpdate returns an update with a copy of the manifest. It leaves the digest of the live object as it
 // is, because it is only the first step of a change.
 func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
-	update, want := *change, *change.Want
+	update := *change
+	want := *change.Want
 	want.Object, want.Digest = want.Object.DeepCopy(), s.OwnerLabels().DigestOf(change.Live)
-	update.Want, update.Action = &want, decide.Update
+	update.Want = &want
+	update.Action = decide.Update
 	return &update
 }
 
@@ -83,7 +85,9 @@ func replicasOf(set map[string]any) int64 {
 // WithoutGrowth returns the update of a StatefulSet in which the PVC templates that grow keep their live sizes.
 // It is nil if no template grows.
 func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
-	update, live, grows := asUpdate(s, change), templatesOf(change.Live), false
+	update := asUpdate(s, change)
+	live := templatesOf(change.Live)
+	grows := false
 	for name, template := range templatesOf(update.Object) {
 		if was := sizeOf(live[name]); object.CompareSizes(sizeOf(template), was) > 0 {
 			jsonvalue.SetValueAt(template, object.PVCSize, was)

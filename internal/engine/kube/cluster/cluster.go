@@ -128,7 +128,8 @@ func (c *Cluster) IsIdentified() bool {
 // identity has changed.
 func (c *Cluster) ConfirmID(ctx context.Context) error {
 	c.mu.Lock()
-	known, given := c.id, c.given
+	known := c.id
+	given := c.given
 	c.mu.Unlock() // Each step of each component asks for the identity, and must not wait for this request.
 	if given {
 		return nil
@@ -160,7 +161,8 @@ func (c *Cluster) readID(ctx context.Context) (string, error) {
 func (c *Cluster) UseID(id string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.id, c.given = id, true
+	c.id = id
+	c.given = true
 }
 
 // Dynamic returns the underlying client, with which tests act as other users.

@@ -212,7 +212,8 @@ func (e *entries) gaps(c Connection, loggedIn bool) Connection {
 		c.Host = ""
 	}
 	if e.cluster.InsecureSkipTLSVerify || e.cluster.CertificateAuthority != "" || len(e.cluster.CertificateAuthorityData) > 0 {
-		c.Insecure, c.ClusterCACertificate = false, ""
+		c.Insecure = false
+		c.ClusterCACertificate = ""
 	}
 	if e.cluster.TLSServerName != "" {
 		c.TLSServerName = ""
@@ -221,7 +222,12 @@ func (e *entries) gaps(c Connection, loggedIn bool) Connection {
 		c.ProxyURL = ""
 	}
 	if loggedIn || e.hasCredentials() {
-		c.Token, c.Username, c.Password, c.ClientCertificate, c.ClientKey, c.Exec = "", "", "", "", "", nil
+		c.Token = ""
+		c.Username = ""
+		c.Password = ""
+		c.ClientCertificate = ""
+		c.ClientKey = ""
+		c.Exec = nil
 	}
 	return c
 }

@@ -11,8 +11,10 @@ import (
 // ofPod returns the service account of the pod in which the process runs. The token is read from
 // its file again whenever it may have been renewed.
 func (c Config) ofPod(files string) (entries, error) {
-	host, port := os.Getenv("KUBERNETES_SERVICE_HOST"), os.Getenv("KUBERNETES_SERVICE_PORT")
-	token, authorities := filepath.Join(files, "token"), filepath.Join(files, "ca.crt")
+	host := os.Getenv("KUBERNETES_SERVICE_HOST")
+	port := os.Getenv("KUBERNETES_SERVICE_PORT")
+	token := filepath.Join(files, "token")
+	authorities := filepath.Join(files, "ca.crt")
 	if host == "" || port == "" {
 		return entries{}, c.problem("in_cluster", "this process does not run in a pod: KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT are not set")
 	}

@@ -123,7 +123,8 @@ func (c Config) chooseContext(kubeconfig *api.Config) (*api.Context, error) {
 func (c Config) chooseCluster(chosen *entries, context *api.Context, kubeconfig *api.Config) error {
 	name, option := context.Cluster, c.kubeconfigOption()
 	if c.ContextCluster != "" {
-		name, option = c.ContextCluster, "config_context_cluster"
+		name = c.ContextCluster
+		option = "config_context_cluster"
 	}
 	if name == "" && c.Host != "" {
 		return nil
@@ -147,7 +148,8 @@ func (c Config) chooseCluster(chosen *entries, context *api.Context, kubeconfig 
 func (c Config) chooseUser(chosen *entries, context *api.Context, kubeconfig *api.Config) error {
 	name, option := context.AuthInfo, c.kubeconfigOption()
 	if c.ContextAuthInfo != "" {
-		name, option = c.ContextAuthInfo, "config_context_auth_info"
+		name = c.ContextAuthInfo
+		option = "config_context_auth_info"
 	}
 	found, ok := kubeconfig.AuthInfos[name]
 	switch {

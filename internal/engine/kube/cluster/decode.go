@@ -17,7 +17,8 @@ import (
 // object three times and a list five times, which dominates the refresh of large CRDs.
 func newDynamic(config *rest.Config, client *http.Client) (dynamic.Interface, error) {
 	config = dynamic.ConfigFor(config)
-	config.GroupVersion, config.NegotiatedSerializer = nil, onceNegotiator{config.NegotiatedSerializer}
+	config.GroupVersion = nil
+	config.NegotiatedSerializer = onceNegotiator{config.NegotiatedSerializer}
 	requests, err := rest.UnversionedRESTClientForConfigAndClient(config, client)
 	if err != nil {
 		return nil, err

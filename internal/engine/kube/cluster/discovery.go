@@ -13,7 +13,8 @@ import (
 // newDiscovery returns the client for discovery and schemas. The libraries that use it give up at
 // the first error, so it repeats requests beneath them.
 func newDiscovery(config *rest.Config, client *http.Client) (*discovery.DiscoveryClient, error) {
-	retrying, next := *client, client.Transport
+	retrying := *client
+	next := client.Transport
 	if next == nil {
 		next = http.DefaultTransport
 	}

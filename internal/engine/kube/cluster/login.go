@@ -55,7 +55,8 @@ type loggingIn struct {
 
 // RoundTrip implements [http.RoundTripper].
 func (t loggingIn) RoundTrip(request *http.Request) (*http.Response, error) {
-	ctx, sent := request.Context(), new(atomic.Bool)
+	ctx := request.Context()
+	sent := new(atomic.Bool)
 	response, err := t.next.RoundTrip(request.WithContext(context.WithValue(ctx, sentKey{}, sent)))
 	if err == nil || sent.Load() || ctx.Err() != nil {
 		return response, err

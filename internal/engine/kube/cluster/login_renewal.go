@@ -47,7 +47,8 @@ func (r *renewedToken) get(ctx context.Context) (*issuedToken, error) {
 		return nil, &LoginError{Cause: "the login did not finish within " + loginLimit.String()}
 	}
 	// Round drops the monotonic clock, which stops while the machine sleeps.
-	previous, now := r.current.Load(), r.now().Round(0)
+	previous := r.current.Load()
+	now := r.now().Round(0)
 	if previous != nil && now.Before(previous.renew) {
 		return previous, nil
 	}
@@ -57,7 +58,8 @@ func (r *renewedToken) get(ctx context.Context) (*issuedToken, error) {
 		if previous == nil || !now.Before(previous.expires) {
 			return nil, err
 		}
-		text, expires = previous.text, previous.expires
+		text = previous.text
+		expires = previous.expires
 	}
 	token := &issuedToken{text: text, renew: now.Add(expires.Sub(now) / 2), expires: expires}
 	r.current.Store(token)

@@ -115,7 +115,8 @@ func split(
 			entry = WithFields(entry, taken)
 			// Applied fields are transferred in the same way as updated ones. Each entry needs a
 			// name of its own, because only one entry per manager would be transferred.
-			entry.Manager, entry.Operation = fmt.Sprintf("leaving %d", len(leaving)), metav1.ManagedFieldsOperationUpdate
+			entry.Manager = fmt.Sprintf("leaving %d", len(leaving))
+			entry.Operation = metav1.ManagedFieldsOperationUpdate
 			leaving.Insert(entry.Manager)
 			all = append(all, entry)
 		}

@@ -20,7 +20,8 @@ func withoutRefusedNulls(obj *unstructured.Unstructured, err error) *unstructure
 	if !errors.As(err, &status) || status.Status().Reason != metav1.StatusReasonInvalid || status.Status().Details == nil {
 		return nil
 	}
-	copied, dropped := obj.DeepCopy(), false
+	copied := obj.DeepCopy()
+	dropped := false
 	for _, cause := range status.Status().Details.Causes {
 		if strings.Contains(cause.Message, `"null"`) {
 			dropped = dropNull(copied.Object, fieldTokens(cause.Field)) || dropped

@@ -60,7 +60,8 @@ func allPages[Page metav1.ListInterface, Item any](
 	for starts := 1; ; {
 		page, err := retry(ctx, func() (Page, error) { return list(ctx, options) })
 		if apierrors.IsResourceExpired(err) && starts < listStarts {
-			all, options.Continue = nil, ""
+			all = nil
+			options.Continue = ""
 			starts++
 			continue
 		}

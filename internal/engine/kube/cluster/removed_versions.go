@@ -29,8 +29,10 @@ func RenewVersions(ctx context.Context, c *Cluster, t object.Type, live *unstruc
 	if object.IsBuiltin(t.GVK.Group) {
 		return live, nil
 	}
-	current, entries := t.GVK.GroupVersion().String(), live.GetManagedFields()
-	removed, renews := map[string]bool{current: false}, false
+	current := t.GVK.GroupVersion().String()
+	entries := live.GetManagedFields()
+	removed := map[string]bool{current: false}
+	renews := false
 	for i, entry := range entries {
 		if _, asked := removed[entry.APIVersion]; !asked {
 			removed[entry.APIVersion] = !isServedAs(ctx, c, t, live, entry.APIVersion)

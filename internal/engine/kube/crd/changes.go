@@ -57,7 +57,8 @@ func (c *Changes) compare(path string, before, after map[string]any) {
 }
 
 func (c *Changes) compareProperties(path string, before, after map[string]any) {
-	was, is := jsonvalue.MapIn(before, "properties"), jsonvalue.MapIn(after, "properties")
+	was := jsonvalue.MapIn(before, "properties")
+	is := jsonvalue.MapIn(after, "properties")
 	for name := range was {
 		if is[name] == nil && !keepsAnyKey(after) {
 			c.Removed = append(c.Removed, path+"."+name)

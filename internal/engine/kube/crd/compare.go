@@ -24,7 +24,9 @@ func missingIn(live, manifest *unstructured.Unstructured, versions []string) []s
 			missing = append(missing, fmt.Sprintf(".%s is %s, expected %s", strings.Join(field, "."), has, needs))
 		}
 	}
-	has, needs, served := Versions(live), Versions(manifest), servedVersions(live)
+	has := Versions(live)
+	needs := Versions(manifest)
+	served := servedVersions(live)
 	for _, name := range versions {
 		if !slices.Contains(served, name) {
 			missing = append(missing, fmt.Sprintf("version %s is not served", name))

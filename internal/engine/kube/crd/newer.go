@@ -50,9 +50,11 @@ var majorVersion = regexp.MustCompile(`^v\d+`)
 
 // precedes reports whether an API version is older than another. Kubernetes ranks v2alpha1 below v1, but it is newer.
 func precedes(a, b string) bool {
-	majorA, majorB := majorVersion.FindString(a), majorVersion.FindString(b)
+	majorA := majorVersion.FindString(a)
+	majorB := majorVersion.FindString(b)
 	if majorA != majorB {
-		a, b = majorA, majorB
+		a = majorA
+		b = majorB
 	}
 	return majorA != "" && majorB != "" && kubeversion.CompareKubeAwareVersionStrings(a, b) < 0
 }

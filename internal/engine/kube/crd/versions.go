@@ -24,7 +24,8 @@ func StorageVersion(crd *unstructured.Unstructured) string {
 
 // ReadVersion returns the served version that is closest to the stored objects; empty if none is served.
 func ReadVersion(crd *unstructured.Unstructured) string {
-	served, storage := servedVersions(crd), StorageVersion(crd)
+	served := servedVersions(crd)
+	storage := StorageVersion(crd)
 	switch {
 	case slices.Contains(served, storage):
 		return storage
@@ -45,13 +46,16 @@ func DroppedVersions(live, manifest *unstructured.Unstructured) []string {
 // MigrationCommands returns the commands that move all instances of a live CRD to a version that
 // the manifest has, too. It returns nil if there is no such version.
 func MigrationCommands(live, manifest *unstructured.Unstructured) []string {
-	has, kept, storage := Versions(live), Versions(manifest), StorageVersion(live)
+	has := Versions(live)
+	kept := Versions(manifest)
+	storage := StorageVersion(live)
 	candidates := slices.Concat([]string{storage, StorageVersion(manifest)}, servedVersions(manifest))
 	at := slices.IndexFunc(candidates, func(version string) bool { return has[version] != nil && kept[version] != nil })
 	if at < 0 {
 		return nil
 	}
-	name, target := live.GetName(), candidates[at]
+	name := live.GetName()
+	target := candidates[at]
 	var commands []string
 	if target != storage {
 		commands = append(commands, "kubectl patch crd "+name+" --type=json --patch='"+storagePatch(live, target)+"'")

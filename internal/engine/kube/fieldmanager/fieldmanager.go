@@ -95,7 +95,8 @@ func OwnsReleaseName(entry metav1.ManagedFieldsEntry) bool {
 	if entry.FieldsV1 == nil {
 		return false
 	}
-	owned, text := fieldpath.NewSet(), entry.FieldsV1.GetRawBytes()
+	owned := fieldpath.NewSet()
+	text := entry.FieldsV1.GetRawBytes()
 	return bytes.Contains(text, []byte(annotation)) && owned.FromJSON(bytes.NewReader(text)) == nil &&
 		owned.Has(fieldpath.MakePathOrDie("metadata", "annotations", annotation))
 }

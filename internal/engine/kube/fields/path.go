@@ -73,7 +73,8 @@ func IsAmbiguous(content any, path fieldpath.Path) bool {
 
 // Put sets the value at a path. It adds missing maps on the way, but does nothing if a list item is missing.
 func Put(content map[string]any, path fieldpath.Path, to any) {
-	above, last := path[:len(path)-1], path[len(path)-1]
+	above := path[:len(path)-1]
+	last := path[len(path)-1]
 	parent, _ := At(content, above)
 	switch container := parent.(type) {
 	case map[string]any:
@@ -93,7 +94,8 @@ func Put(content map[string]any, path fieldpath.Path, to any) {
 
 // Remove removes the value at a path, if there is one.
 func Remove(content map[string]any, path fieldpath.Path) {
-	above, last := path[:len(path)-1], path[len(path)-1]
+	above := path[:len(path)-1]
+	last := path[len(path)-1]
 	parent, _ := At(content, above)
 	switch container := parent.(type) {
 	case map[string]any:

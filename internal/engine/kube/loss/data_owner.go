@@ -62,7 +62,8 @@ func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
 	hasLostPVC := phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)
 	if dataOwner.ID.GroupKind() == object.VolumeKind {
 		pvc, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
-		dataOwner.Released, dataOwner.PVCUID = hasLostPVC, types.UID(pvc)
+		dataOwner.Released = hasLostPVC
+		dataOwner.PVCUID = types.UID(pvc)
 	}
 	return dataOwner
 }

@@ -60,7 +60,8 @@ func IsCustom(kind schema.GroupKind) bool { return !object.IsBuiltin(kind.Group)
 // Of returns the data that a request destroys. after are the rules of the object after the request;
 // nil for a deletion.
 func Of(live DataOwner, after Rules) []Data {
-	kind, deletes := live.ID.GroupKind(), after == nil
+	kind := live.ID.GroupKind()
+	deletes := after == nil
 	switch {
 	case live.Unbound, live.Gone && deletes:
 		return nil

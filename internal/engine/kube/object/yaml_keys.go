@@ -30,7 +30,8 @@ func checkKeys(node *yaml.Node) error {
 	if node.Kind == yaml.MappingNode {
 		first := map[string]*yaml.Node{}
 		for i := 0; i+1 < len(node.Content); i += 2 {
-			key, value := node.Content[i], node.Content[i+1]
+			key := node.Content[i]
+			value := node.Content[i+1]
 			if before := first[key.Value]; before != nil && key.Tag != "!!merge" && !isSame(before, value) {
 				return fmt.Errorf("yaml: line %d: the key %q occurs twice, with different values: remove one of them", key.Line, key.Value)
 			}

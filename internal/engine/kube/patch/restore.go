@@ -58,7 +58,8 @@ func (f Field) path() (fieldpath.Path, error) {
 // restore returns a copy of a live object without the patch of a manager, and the fields that it has
 // restored. A field that others have set in the meantime keeps their value.
 func restore(live *unstructured.Unstructured, manager string, undo *Undo) (_ *unstructured.Unstructured, restored []Field, _ error) {
-	base, entries := live.DeepCopy(), without(live.GetManagedFields(), manager)
+	base := live.DeepCopy()
+	entries := without(live.GetManagedFields(), manager)
 	managed, errAll := cluster.FieldsOf(live.GetManagedFields()...)
 	others, errOthers := cluster.FieldsOf(entries...)
 	if err := errors.Join(errAll, errOthers); err != nil {

@@ -32,7 +32,8 @@ func conditionIn(entry any) ConditionState {
 // withoutRepeats returns a new list with one condition of each type. Some operators keep a history. Then
 // the latest entry counts or, if their times do not tell, the last one.
 func withoutRepeats(entries []any) []any {
-	kept, index := make([]any, 0, len(entries)), map[string]int{}
+	kept := make([]any, 0, len(entries))
+	index := map[string]int{}
 	for _, entry := range entries {
 		if _, ok := entry.(map[string]any); !ok {
 			continue

@@ -109,7 +109,8 @@ func mayResume(obj *unstructured.Unstructured) bool {
 func pauseInSpec(obj *unstructured.Unstructured) (on, off bool) {
 	for _, field := range []string{"paused", "suspend"} {
 		paused, found, _ := unstructured.NestedBool(obj.Object, "spec", field)
-		on, off = on || paused, off || found && !paused
+		on = on || paused
+		off = off || found && !paused
 	}
 	return on, off
 }

@@ -24,7 +24,8 @@ func ofCustom(obj *unstructured.Unstructured, known []operatorRule) (Result, str
 	if why := rule.pausedReason(obj); why != "" {
 		return Result{Ready, why}, ""
 	}
-	plain, found := ofKstatus(obj), byGeneration(obj)
+	plain := ofKstatus(obj)
+	found := byGeneration(obj)
 	switch {
 	case plain.State == InProgress, plain.State == Failed && found.rule == "":
 		return plain, "kstatus"
@@ -100,7 +101,8 @@ func withUsualStatus(obj *unstructured.Unstructured) *unstructured.Unstructured 
 	if !hasStatus(obj) {
 		return obj
 	}
-	content, status := maps.Clone(obj.Object), maps.Clone(obj.Object["status"].(map[string]any))
+	content := maps.Clone(obj.Object)
+	status := maps.Clone(obj.Object["status"].(map[string]any))
 	content["status"] = status
 	if seen, _ := status["observedGeneration"].(int64); seen > obj.GetGeneration() {
 		delete(status, "observedGeneration")

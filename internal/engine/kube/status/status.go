@@ -185,7 +185,8 @@ func unmetHint(obj *unstructured.Unstructured, hints Hints) (Result, bool) {
 func observed(obj *unstructured.Unstructured) bool {
 	seen, ok, _ := unstructured.NestedInt64(obj.Object, "status", "observedGeneration")
 	if condition, has := Condition(obj, "Ready"); has && condition.ObservedGeneration > 0 {
-		seen, ok = condition.ObservedGeneration, true
+		seen = condition.ObservedGeneration
+		ok = true
 	}
 	return ok && seen >= obj.GetGeneration()
 }

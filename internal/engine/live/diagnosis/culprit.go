@@ -25,7 +25,8 @@ func culpritAmong(unready []Unready, families map[string]*Descendants) fault.Cul
 		reasons := reasonsOf(u, cmp.Or(families[u.ID.Namespace], &Descendants{}))
 		rank := slices.IndexFunc(reasons, oneWord.MatchString)
 		if culprit.Reason == "" || rank < best {
-			culprit, best = fault.Culprit{ID: u.ID, Reason: reasons[rank]}, rank
+			culprit = fault.Culprit{ID: u.ID, Reason: reasons[rank]}
+			best = rank
 		}
 	}
 	return culprit

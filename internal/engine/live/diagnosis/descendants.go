@@ -177,7 +177,8 @@ func (f *Descendants) isBelowAny(uid types.UID, ancestors map[types.UID]bool) bo
 // known lines already contain. Events with the same cause all count, such as those of two probes.
 func (f *Descendants) EventLines(uid types.UID, now time.Time, known []string) []string {
 	var lines []string
-	said, listed := strings.Join(known, "\n"), map[string]bool{}
+	said := strings.Join(known, "\n")
+	listed := map[string]bool{}
 	for _, event := range f.warnings {
 		about := event.InvolvedObject
 		if !f.isBelow(about.UID, uid) || listed[event.Message] || strings.Contains(said, causeIn(event.Message)) {

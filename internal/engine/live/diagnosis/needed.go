@@ -23,7 +23,8 @@ type Needed map[object.ID]string
 // lists the pods of each namespace once, and the owners only of pods that name one of the objects. If it
 // cannot list the owners, each pod with an owner counts. If it cannot list the pods, the answer is incomplete.
 func AskPods(ctx context.Context, s *session.Access, ancestors map[object.ID]*unstructured.Unstructured, ids []object.ID) (Needed, error) {
-	asked, namespaces := map[object.ID]bool{}, map[string]bool{}
+	asked := map[object.ID]bool{}
+	namespaces := map[string]bool{}
 	for _, id := range ids {
 		asked[id], namespaces[id.Namespace] = true, true
 	}

@@ -31,7 +31,8 @@ func causeOfPod(pod *corev1.Pod) string {
 	}
 	starting := ""
 	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		waiting, ended := container.State.Waiting, cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)
+		waiting := container.State.Waiting
+		ended := cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)
 		switch {
 		case container.Ready:
 		case waiting != nil && strings.Contains(waiting.Reason, "Image"):

@@ -76,7 +76,8 @@ func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (l
 
 // describePods does the work of [DescribePods]. clean masks the secrets in a text.
 func describePods(pods []*corev1.Pod, clean func(string) string, logOf func(*corev1.Pod, podLine) string) (lines []string, quoted bool) {
-	troubled, logs := 0, 0
+	troubled := 0
+	logs := 0
 	for _, pod := range heldUpFirst(pods) {
 		about := podLines(pod, clean)
 		if len(about) == 0 {
@@ -182,7 +183,9 @@ func roleOf(pod *corev1.Pod, isInit bool) role {
 // containerText describes the state of a container and how it has last ended; empty if there is no
 // problem.
 func containerText(container corev1.ContainerStatus, as role, clean func(string) string) string {
-	waiting, ended, last := container.State.Waiting, container.State.Terminated, container.LastTerminationState.Terminated
+	waiting := container.State.Waiting
+	ended := container.State.Terminated
+	last := container.LastTerminationState.Terminated
 	switch {
 	case ended != nil && ended.ExitCode == 0 && as != server:
 		return ""

@@ -83,7 +83,8 @@ func (c Comparison) changedSince(
 		return nil, err
 	}
 	withoutIgnored := func(obj *unstructured.Unstructured) any { return jsonvalue.Without(obj.Object, c.Item.IgnoredPatterns) }
-	before, after := withoutIgnored(written), withoutIgnored(c.Live)
+	before := withoutIgnored(written)
+	after := withoutIgnored(c.Live)
 	return fields.Filter(unexpected.Leaves(), func(path fieldpath.Path) bool {
 		was, _ := fields.At(before, path)
 		is, _ := fields.At(after, path)

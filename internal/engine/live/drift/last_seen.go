@@ -33,7 +33,8 @@ func (c Comparison) LastSeen(hash string) record.LastSeen {
 	seen := record.LastSeen{Content: c.hashOf(hash, driftRules+text)}
 	// These kinds can be large, they rarely change, and a refresh only compares their content.
 	if kind := c.Item.ID.GroupKind(); kind == crd.Kind || kind == object.ConfigMapKind {
-		seen.Version, seen.Size = c.Version(hash), len(text)
+		seen.Version = c.Version(hash)
+		seen.Size = len(text)
 	}
 	return seen
 }

@@ -41,7 +41,8 @@ type Projection struct {
 // Project reduces a live object to the fields of the applied one. It uses the schema of the
 // cluster, so that items of lists match as they do on the API server.
 func Project(ctx context.Context, s *session.Access, applied, live map[string]any) (*Projection, error) {
-	appliedObj, liveObj := &unstructured.Unstructured{Object: applied}, &unstructured.Unstructured{Object: live}
+	appliedObj := &unstructured.Unstructured{Object: applied}
+	liveObj := &unstructured.Unstructured{Object: live}
 	converter, known, err := s.Cluster.Catalog.TypeConverter(ctx, liveObj.GroupVersionKind().GroupVersion())
 	if err != nil {
 		return nil, s.ConnectionError(err)
@@ -54,7 +55,8 @@ func Project(ctx context.Context, s *session.Access, applied, live map[string]an
 	}
 	made, err := projectWith(managedfields.NewDeducedTypeConverter(), appliedObj, liveObj)
 	if err == nil {
-		made.deduced, made.published = true, converter
+		made.deduced = true
+		made.published = converter
 	}
 	return made, err
 }

@@ -70,7 +70,8 @@ func (c Comparison) PossiblyRemovedFalses(ctx context.Context, s *session.Access
 
 // restore puts the false back, with the maps that have left with it.
 func (r removedFalse) restore(content map[string]any) {
-	pointer, value := r.pointer, any(false)
+	pointer := r.pointer
+	value := any(false)
 	for {
 		last := strings.LastIndex(pointer, "/")
 		if _, exists := jsonvalue.ValueAt(content, pointer[:last]); exists || last == 0 {
@@ -106,7 +107,8 @@ func (p *Projection) untypedAbove(live *unstructured.Unstructured, at jsonvalue.
 	if err != nil {
 		return nil, true
 	}
-	ref, outermost := root.TypeRef(), len(at)
+	ref := root.TypeRef()
+	outermost := len(at)
 	for i, token := range at {
 		switch atom, _ := root.Schema().Resolve(ref); {
 		case atom.Map != nil:

@@ -68,7 +68,8 @@ const lastLines = 2 * time.Second
 
 // drain passes on the remaining lines.
 func (l *logs) drain(logged func(LogLine)) {
-	done, over := make(chan struct{}), time.After(lastLines)
+	done := make(chan struct{})
+	over := time.After(lastLines)
 	go func() {
 		l.readers.Wait()
 		close(done)

@@ -36,7 +36,8 @@ func (s *Snapshot) RejectionLines() []string {
 	if len(rejections) == 0 {
 		return nil
 	}
-	lines, ids := []string{"", "Rejected by the API server:"}, slices.Sorted(maps.Keys(rejections))
+	lines := []string{"", "Rejected by the API server:"}
+	ids := slices.Sorted(maps.Keys(rejections))
 	for i, id := range ids {
 		if i == fault.ExplainLimit {
 			return append(lines, " and "+phrase.Listed(ids[i:]))

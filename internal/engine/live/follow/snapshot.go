@@ -127,7 +127,8 @@ func groupsOf(rec *record.Record, about *health.Report, ownerLabels component.Ow
 	}
 	slices.SortStableFunc(objects, func(a, b Object) int { return positionOf(rec, a).compare(positionOf(rec, b)) })
 	var groups []Group
-	waves, orders := rec.Waves, map[int]int{}
+	waves := rec.Waves
+	orders := map[int]int{}
 	var last position
 	for i, o := range objects {
 		at := positionOf(rec, o)
@@ -173,19 +174,27 @@ func isToBeDeleted(rec *record.Record, item *record.Item) bool {
 }
 
 func objectOf(rec *record.Record, reported health.ObjectReport, ownerLabels component.OwnerLabels, family *diagnosis.Descendants) Object {
-	o, item := Object{ObjectReport: reported}, reported.Item
+	o := Object{ObjectReport: reported}
+	item := reported.Item
 	switch {
 	case reported.Phase != health.PhaseAwaited && isToBeDeleted(rec, item):
 		o.Done = o.Live == nil || item.OwnedByOthers
 		if o.Done {
-			o.State, o.Message = "Removed", ""
+			o.State = "Removed"
+			o.Message = ""
 		} else if o.Live.GetDeletionTimestamp() == nil {
-			o.State, o.Message, o.Scheduled = "Scheduled", "", true
+			o.State = "Scheduled"
+			o.Message = ""
+			o.Scheduled = true
 		}
 	case rec.Phase == record.Error && rec.Reason != record.ReasonRolledBack && rec.Rejections[item.ID.String()] != "":
-		o.State, o.Message, o.Scheduled = StateRejected, "", true
+		o.State = StateRejected
+		o.Message = ""
+		o.Scheduled = true
 	case rec.Phase != record.Ready && isUnwritten(item, reported, ownerLabels):
-		o.State, o.Message, o.Scheduled = "Scheduled", "", true
+		o.State = "Scheduled"
+		o.Message = ""
+		o.Scheduled = true
 	default:
 		o.Done = o.Health.Good() && o.Health != health.Scaling
 	}
@@ -237,11 +246,14 @@ func (s *Snapshot) judge(first *record.Record, held lease) {
 		// An apply needs no permission for Leases.
 		s.Result = Running
 	case unfinished || rec.Phase == record.Error:
-		s.Result, s.Cause = Failed, "The last run has ended with "+rec.Reason+"."
+		s.Result = Failed
+		s.Cause = "The last run has ended with " + rec.Reason + "."
 	case rec.Counts.Errors > first.Counts.Errors:
-		s.Result, s.Cause = Failed, rolledBack
+		s.Result = Failed
+		s.Cause = rolledBack
 	case rec.Counts.Applies < first.Counts.Applies:
-		s.Result, s.Cause = Failed, "The apply has ended before it changed an object."
+		s.Result = Failed
+		s.Cause = "The apply has ended before it changed an object."
 	case slices.ContainsFunc(objects, s.endsWait):
 		s.Result = Failed
 	case slices.ContainsFunc(objects, func(o Object) bool { return !o.Done }):

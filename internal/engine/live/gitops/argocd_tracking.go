@@ -17,7 +17,9 @@ func trackingApplication(live *unstructured.Unstructured) string {
 	if match == nil {
 		return ""
 	}
-	application, kind, name := match[1], match[2], match[3]
+	application := match[1]
+	kind := match[2]
+	name := match[3]
 	if kind != "" && (kind != live.GetKind() || name != live.GetName()) {
 		return "" // An operator has copied the annotation to a child, which Argo CD ignores.
 	}

@@ -20,10 +20,12 @@ func (r *reporter) reportOnAwaited(ctx context.Context, rec *record.Record, awai
 		item.Phase = record.ItemReady
 	}
 	live, err := r.get(ctx, item)
-	about.Item, about.Live = item, live
+	about.Item = item
+	about.Live = live
 	switch {
 	case cluster.ReasonOf(err) == cluster.Forbidden:
-		about.State, about.Message = stateUnknown, "no permission to read it"
+		about.State = stateUnknown
+		about.Message = "no permission to read it"
 	case err != nil:
 		return about, err
 	case live == nil:
@@ -31,7 +33,8 @@ func (r *reporter) reportOnAwaited(ctx context.Context, rec *record.Record, awai
 	default:
 		// Invalid hints were refused before the apply.
 		hints, _ := status.ParseHints(awaited.StatusHint)
-		hints.ReadyWhen, hints.FailedWhen = awaited.ReadyWhen, awaited.FailedWhen
+		hints.ReadyWhen = awaited.ReadyWhen
+		hints.FailedWhen = awaited.FailedWhen
 		result := r.access.Readiness(live, hints)
 		about.State, about.Message = string(result.State), r.access.Clean(result.Message)
 		about.Health = r.healthOf(ctx, rec, item, live, result.State)

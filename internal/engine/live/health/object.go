@@ -56,7 +56,8 @@ func wasReady(rec *record.Record, item *record.Item) bool {
 // ofLost returns the health of an object that was ready and is not any more.
 func ofLost(item *record.Item, live *unstructured.Unstructured, state status.State) Word {
 	hasPods := runsPods(item.ID.GroupKind())
-	wanted, available := int64(1), int64(0)
+	wanted := int64(1)
+	available := int64(0)
 	if live != nil && hasPods {
 		wanted, available = wantedPods(live), availablePods(live)
 	}

@@ -212,11 +212,13 @@ func (r *reporter) mask(report *Report, rec *record.Record) {
 func (r *Report) judge(recorded Word) {
 	for _, about := range r.Objects {
 		if about.Health.Worse(r.Health) {
-			r.Health, r.Message = about.Health, about.Key+": "+about.State+": "+about.Message
+			r.Health = about.Health
+			r.Message = about.Key + ": " + about.State + ": " + about.Message
 		}
 	}
 	if recorded.Worse(r.Health) {
-		r.Health, r.Message = recorded, "the last apply: "+r.Status+": "+r.Reason
+		r.Health = recorded
+		r.Message = "the last apply: " + r.Status + ": " + r.Reason
 	}
 	if r.Health.Good() {
 		r.Message = ""
@@ -235,10 +237,13 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 	case err != nil:
 		return about, err
 	case live == nil && (item.MayBeAbsent() || leftover):
-		about.State, about.Message, about.Health = stateCompleted, "it has completed and no longer exists", Completed
+		about.State = stateCompleted
+		about.Message = "it has completed and no longer exists"
+		about.Health = Completed
 		return about, nil
 	case live == nil:
-		about.State, about.Message = stateMissing, "it no longer exists"
+		about.State = stateMissing
+		about.Message = "it no longer exists"
 		if item.Planned == "" {
 			about.Message = "it has not been applied yet"
 		}
@@ -247,7 +252,8 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 	}
 	// Invalid annotations were refused before the object was applied.
 	policies, _ := component.PoliciesOf(live, r.access.Options.AnnotationPrefix, component.Defaults{})
-	policies.StatusHints.ReadyWhen, policies.StatusHints.FailedWhen = item.ReadyWhen, item.FailedWhen
+	policies.StatusHints.ReadyWhen = item.ReadyWhen
+	policies.StatusHints.FailedWhen = item.FailedWhen
 	policies.StatusHints.BindsLate, err = diagnosis.BindsLate(ctx, r.access, live)
 	if err != nil {
 		return about, err

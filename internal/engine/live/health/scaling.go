@@ -22,7 +22,9 @@ func IsScaling(item *record.Item, live *unstructured.Unstructured, pods func() [
 		kind.Kind != "StatefulSet" {
 		return false
 	}
-	wanted, available, existing := wantedPods(live), availablePods(live), number(live, "status", "replicas")
+	wanted := wantedPods(live)
+	available := availablePods(live)
+	existing := number(live, "status", "replicas")
 	switch {
 	case hasAppliedReplicas(item, wanted), number(live, "status", "updatedReplicas") != existing, live.GetDeletionTimestamp() != nil:
 		return false

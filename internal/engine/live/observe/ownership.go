@@ -60,12 +60,14 @@ func ReadOwnership(s *session.Access, item *record.Item, live *unstructured.Unst
 	item.Controlled = metav1.GetControllerOf(live) != nil
 	policies, problems := component.PoliciesOf(live, s.Options.AnnotationPrefix, component.Defaults{Delete: item.DeletePolicy})
 	if len(problems) == 0 && policies.DeleteExplicit && policies.Delete != component.DeleteDelete {
-		item.DeletePolicy, item.DeleteExplicit = record.Strictest(*item, policies.Delete), true
+		item.DeletePolicy = record.Strictest(*item, policies.Delete)
+		item.DeleteExplicit = true
 	}
 	// Helm does not prune an object whose live annotation keeps it, whatever the manifest says.
 	annotations := live.GetAnnotations()
 	followsHelm := ofChart || release.Of(annotations) != "" || !ManualDeletePolicies(s, live, nil).Empty()
 	if followsHelm && component.PolicyOn(annotations, s.Options.AnnotationPrefix) == component.DeleteOrphan {
-		item.DeletePolicy, item.DeleteExplicit = component.DeleteOrphan, true
+		item.DeletePolicy = component.DeleteOrphan
+		item.DeleteExplicit = true
 	}
 }

@@ -83,7 +83,8 @@ func (s *BackupStore) Load(ctx context.Context) (*Backup, error) {
 
 // Save writes the backup. It replaces one that a killed process has left.
 func (s *BackupStore) Save(ctx context.Context, backup *Backup) error {
-	backup.Schema, backup.ProviderVersion = SchemaVersion, backup.Record.ProviderVersion
+	backup.Schema = SchemaVersion
+	backup.ProviderVersion = backup.Record.ProviderVersion
 	doc := document{content: backup, labels: map[string]string{
 		managedByLabel: managedBy, instanceLabel: backup.Record.Instance, ownerLabel: ownerHash(backup.Record.OwnerID),
 	}}

@@ -36,7 +36,8 @@ func (e *Events) Write(ctx context.Context, happened progress.Event) {
 	if err != nil {
 		return
 	}
-	before, done := e.last, make(chan struct{})
+	before := e.last
+	done := make(chan struct{})
 	e.last = done
 	go func() {
 		defer close(done)

@@ -55,7 +55,8 @@ func boxOf(key []byte) (cipher.AEAD, error) {
 // Decisive returns all of the state that can decide whether a plan is empty, as JSON. If a refresh finds
 // nothing, it is the same as after the apply. A new field counts unless this function leaves it out.
 func (p Prior) Decisive() ([]byte, error) {
-	state, private := p.State, p.Private
+	state := p.State
+	private := p.Private
 	state.ChartInfo = component.ChartInfo{}
 	for _, texts := range []*map[string]string{&state.Objects, &state.Changes, &state.Exports} {
 		if len(*texts) == 0 {
@@ -63,13 +64,19 @@ func (p Prior) Decisive() ([]byte, error) {
 		}
 	}
 	// These only serve the next refresh, or a plan that has changes.
-	private.Fingerprint, private.Live, private.DataOwners, private.Schemas, private.SecretFields = nil, nil, nil, nil, nil
+	private.Fingerprint = nil
+	private.Live = nil
+	private.DataOwners = nil
+	private.Schemas = nil
+	private.SecretFields = nil
 	private.LongTexts = nil
 	private.Capabilities.APIVersions = nil // [Fingerprint.Environment] has those that count.
 	private.Inventory = slices.Clone(private.Inventory)
 	for i := range private.Inventory {
 		item := &private.Inventory[i]
-		item.Unused, item.Absent, item.LastSeen = false, item.Absent && state.Objects[item.Key] == "", LastSeen{}
+		item.Unused = false
+		item.Absent = item.Absent && state.Objects[item.Key] == ""
+		item.LastSeen = LastSeen{}
 	}
 	return json.Marshal(struct {
 		State   State

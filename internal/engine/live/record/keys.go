@@ -23,7 +23,8 @@ func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 	if b.Record != nil {
 		b.Record = recordWithKeys(*b.Record, keys)
 	}
-	b.Prior, b.Rekeyed = &prior, map[string]bool{}
+	b.Prior = &prior
+	b.Rekeyed = map[string]bool{}
 	for former, id := range keys {
 		b.Rekeyed[id.String()] = true
 		if item := applied[former]; item != nil {
@@ -58,7 +59,8 @@ func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 
 func recordWithKeys(rec Record, keys map[string]object.ID) *Record {
 	rec.ManifestDigests, rec.MaskedValues = renamed(rec.ManifestDigests, keys), renamed(rec.MaskedValues, keys)
-	rec.Inventory, rec.HelmGeneratedFields = slices.Clone(rec.Inventory), slices.Clone(rec.HelmGeneratedFields)
+	rec.Inventory = slices.Clone(rec.Inventory)
+	rec.HelmGeneratedFields = slices.Clone(rec.HelmGeneratedFields)
 	for i, item := range rec.Inventory {
 		if id, has := keys[item.Key]; has {
 			rec.Inventory[i].Key, rec.Inventory[i].Planned = id.String(), inNamespace(item.Planned, id.Namespace)

@@ -104,10 +104,12 @@ func WasTakenOver(ctx context.Context, s *session.Access, owner component.Owner,
 	if err != nil && !isClosed(err) {
 		return false, err
 	}
-	last, at := owner.ID, time.Time{}
+	last := owner.ID
+	at := time.Time{}
 	for _, rec := range records {
 		if item := rec.Find(object.IDOf(live)); item.WasAppliedTo(s, live) && item.LastApplied.After(at) {
-			last, at = rec.OwnerID, item.LastApplied
+			last = rec.OwnerID
+			at = item.LastApplied
 		}
 	}
 	return last != owner.ID, nil

@@ -23,7 +23,8 @@ type Unmanaged struct {
 func UnmanagedOf(wants []*component.Want, c component.Component, prefix string) []Unmanaged {
 	var all []Unmanaged
 	for _, want := range wants {
-		id, hints := want.ID, want.Policies.StatusHints
+		id := want.ID
+		hints := want.Policies.StatusHints
 		id.Namespace = cmp.Or(id.Namespace, c.ObjectNamespace())
 		_, hint := object.Annotation(want.Object.GetAnnotations(), prefix, "status-hint")
 		all = append(all, Unmanaged{

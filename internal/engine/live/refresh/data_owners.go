@@ -15,7 +15,8 @@ import (
 // noteDataOwner stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
 // resource gets its PVCs from [observe.AddOwnedPVCs].
 func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
-	kind, absentOrShared := item.ID.GroupKind(), live == nil || item.OwnedByOthers
+	kind := item.ID.GroupKind()
+	absentOrShared := live == nil || item.OwnedByOthers
 	customWithoutOwnPVCs := loss.IsCustom(kind) && absentOrShared
 	if !loss.IsDataOwner(kind) || customWithoutOwnPVCs {
 		return nil

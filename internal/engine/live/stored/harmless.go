@@ -34,7 +34,8 @@ func (test fieldTest) holds(before, after map[string]any, keepsUnknown bool) boo
 		return false
 	}
 	keepsUnknown = keepsUnknown || before[preservesUnknown] == true
-	was, is := jsonvalue.MapIn(before, "properties"), jsonvalue.MapIn(after, "properties")
+	was := jsonvalue.MapIn(before, "properties")
+	is := jsonvalue.MapIn(after, "properties")
 	if len(is) > len(was) && (keepsUnknown || before["additionalProperties"] != nil) {
 		return false
 	}

@@ -24,18 +24,21 @@ type transition struct {
 
 // transitions returns the changes of schemas for which only the stored objects can answer a question.
 func transitions(live, manifest *unstructured.Unstructured, question Question) []transition {
-	was, is := crd.SchemasOf(live), crd.SchemasOf(manifest)
+	was := crd.SchemasOf(live)
+	is := crd.SchemasOf(manifest)
 	livePreserves, _, _ := unstructured.NestedBool(live.Object, "spec", "preserveUnknownFields")
 	if manifestPreserves, says, _ := unstructured.NestedBool(manifest.Object, "spec", "preserveUnknownFields"); manifestPreserves || livePreserves && !says {
 		return nil // The API server neither prunes nor defaults such objects.
 	}
-	read, storage := crd.ReadVersion(live), crd.StorageVersion(manifest)
+	read := crd.ReadVersion(live)
+	storage := crd.StorageVersion(manifest)
 	var all []transition
 	add := func(from, to string) {
 		if is[to] == nil {
 			return
 		}
-		changes, validates := crd.Compare(was[from], is[to]), to == storage || to == read
+		changes := crd.Compare(was[from], is[to])
+		validates := to == storage || to == read
 		if !livePreserves && isHarmless(was[from], is[to], changes, validates && question == AllEffects) {
 			return
 		}

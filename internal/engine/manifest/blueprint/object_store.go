@@ -70,7 +70,8 @@ func (s *objectStore) Load(ctx context.Context) (*record.Blueprint, error) {
 				s.objectID(), recordAnnotation)
 		}
 	}
-	blueprint.Namespace, blueprint.Name = s.id.Namespace, s.id.Name
+	blueprint.Namespace = s.id.Namespace
+	blueprint.Name = s.id.Name
 	blueprint.Versions = []record.BlueprintVersion{{Digest: digest, Since: blueprint.Updated}}
 	return blueprint, nil
 }
@@ -98,7 +99,8 @@ func (s *objectStore) Save(ctx context.Context, blueprint *record.Blueprint) err
 	if err != nil {
 		return fmt.Errorf("writing %s: %w", s.objectID(), err)
 	}
-	s.live, s.next = written, nil
+	s.live = written
+	s.next = nil
 	return nil
 }
 
@@ -112,7 +114,8 @@ func (s *objectStore) draft(blueprint *record.Blueprint) (*unstructured.Unstruct
 	obj.SetNamespace(s.id.Namespace)
 	obj.SetName(s.id.Name)
 	known := *blueprint
-	known.Schema, known.Versions = record.SchemaVersion, nil
+	known.Schema = record.SchemaVersion
+	known.Versions = nil
 	text, err := json.Marshal(known)
 	if err != nil {
 		return nil, err

@@ -41,7 +41,8 @@ type store interface {
 
 // storesOf returns the store of a blueprint, or all possible ones if storage is empty.
 func (l *Library) storesOf(id component.Identity, storage Storage) []store {
-	secrets, objects := record.NewBlueprintStore(l.Access, id.Namespace, id.Name), &objectStore{access: l.Access, cache: l.Cache, id: id}
+	secrets := record.NewBlueprintStore(l.Access, id.Namespace, id.Name)
+	objects := &objectStore{access: l.Access, cache: l.Cache, id: id}
 	switch storage {
 	case InSecrets:
 		return []store{secrets}

@@ -52,7 +52,9 @@ func (l *Library) VersionFiles(ctx context.Context, ref component.BlueprintRef) 
 
 // NotFound returns the error for a blueprint or a version that the cluster of a component does not have.
 func (l *Library) NotFound(ref component.BlueprintRef) error {
-	problem, place, argument := "does not exist", "the provider's main cluster", ""
+	problem := "does not exist"
+	place := "the provider's main cluster"
+	argument := ""
 	if ref.Digest != "" {
 		problem = "does not have the version " + ref.Digest
 	}

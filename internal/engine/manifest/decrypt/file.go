@@ -116,7 +116,8 @@ type recorder struct {
 func (r *recorder) Decrypt(ciphertext string, key []byte, path string) (any, error) {
 	value, err := r.Cipher.Decrypt(ciphertext, key, path)
 	if err != nil {
-		r.failed, r.failedText = path, ciphertext
+		r.failed = path
+		r.failedText = ciphertext
 		return nil, err
 	}
 	if text := textOf(value); strings.TrimSpace(text) != "" {

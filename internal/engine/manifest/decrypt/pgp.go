@@ -37,7 +37,8 @@ func pgpKeys(text string) (entities openpgp.EntityList, err error) {
 
 // usable returns an error for a public key, and for a key with a passphrase.
 func usable(entity *openpgp.Entity) error {
-	private, locked := false, false
+	private := false
+	locked := false
 	if key := entity.PrivateKey; key != nil {
 		private, locked = true, key.Encrypted && !key.Dummy()
 	}

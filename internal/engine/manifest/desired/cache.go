@@ -55,7 +55,8 @@ func (m *renderCache) put(component, key string, rendered *Rendered) {
 // It is empty if that cannot be encoded.
 func renderKey(files component.Artifact, in sandbox.Input, c component.Component, release ReleaseState, readsCluster bool) string {
 	content := c.Content
-	in.Files.FS, content.Source = nil, nil // The artifact identifies both.
+	in.Files.FS = nil
+	content.Source = nil // The artifact identifies both.
 	seesDefaultAPIs := len(in.Release.APIVersions) == 0
 	in.Release.APIVersions = nil
 	sent, unsent := in.Digest()

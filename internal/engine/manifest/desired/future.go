@@ -60,14 +60,16 @@ func (f *Future) over(ask lookup.Func) lookup.Func {
 // Differences returns the sorted keys of the objects that another rendering adds, and of those that it changes
 // or omits. Fields that differ in every rendering do not count.
 func (r *Rendered) Differences(other *Rendered) (added, changed []string) {
-	before, after := r.byKey(), other.byKey()
+	before := r.byKey()
+	after := other.byKey()
 	for _, key := range slices.Sorted(maps.Keys(after)) {
 		if before[key] == nil {
 			added = append(added, key)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(before)) {
-		was, is := before[key], after[key]
+		was := before[key]
+		is := after[key]
 		counts := func(pointer string) bool {
 			return !slices.Contains(was.NondeterministicFields, pointer) || !slices.Contains(is.NondeterministicFields, pointer)
 		}

@@ -39,7 +39,8 @@ func resolvedWith(c component.Component, value string) component.Component {
 	for _, name := range c.Unresolved {
 		build.Substitute[name] = value
 	}
-	c.PostBuild, c.Unresolved = &build, nil
+	c.PostBuild = &build
+	c.Unresolved = nil
 	return c
 }
 

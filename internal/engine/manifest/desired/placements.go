@@ -14,7 +14,8 @@ func (s Set) Placements(namespace string) map[object.ID]object.ID {
 		return ids
 	}
 	for _, want := range s.Rendered.Wants {
-		placed, bare := want.ID, want.ID
+		placed := want.ID
+		bare := want.ID
 		placed.Namespace, bare.Namespace = cmp.Or(want.ID.Namespace, namespace), ""
 		ids[placed], ids[bare] = want.ID, want.ID
 	}

@@ -26,7 +26,8 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 		names[i] = want.Key
 	}
 	s.Secrets.AllowWordsOf(names)
-	masked, hidden := map[*component.Want][]string{}, map[string]bool{}
+	masked := map[*component.Want][]string{}
+	hidden := map[string]bool{}
 	for _, want := range wants {
 		s.Secrets.Allow(want.ID.Name, want.ID.Namespace)
 		s.Secrets.Dismiss(object.SecretReferences(want.Object)...)

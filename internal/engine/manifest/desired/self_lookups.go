@@ -88,7 +88,8 @@ func (s *selfLookups) renderAlone(ctx context.Context, known *spec.Output) (*spe
 	s.view.hide(s.view.found(known, s.in.Release.Namespace))
 	defer s.view.hide(nil)
 	again := s.in
-	again.Release.IsInstall, again.Secrets.Alternatives = true, nil
+	again.Release.IsInstall = true
+	again.Secrets.Alternatives = nil
 	return sandbox.Render(ctx, again)
 }
 
@@ -137,7 +138,8 @@ func (s *selfLookups) renew(ctx context.Context, renewal *Renewal) error {
 	}
 	s.view.hide(slices.Collect(maps.Keys(renewal.Fields)))
 	again := s.in
-	again.Release.IsInstall, again.Secrets.Alternatives = true, nil
+	again.Release.IsInstall = true
+	again.Secrets.Alternatives = nil
 	out, err := sandbox.Render(ctx, again)
 	s.view.hide(nil)
 	if err != nil || out == nil {
@@ -171,12 +173,14 @@ func (s *selfLookups) secretFields(ctx context.Context, out *spec.Output) map[ob
 		return nil
 	}
 	other := s.in
-	other.Generated, other.ForComparison = times, true
+	other.Generated = times
+	other.ForComparison = true
 	rendered, err := sandbox.Render(ctx, other)
 	if err != nil || rendered == nil {
 		rendered = &spec.Output{}
 	}
-	found, secret := spec.Differences(out, rendered), generated.Without(out.Generated, times)
+	found := spec.Differences(out, rendered)
+	secret := generated.Without(out.Generated, times)
 	out.ChartInfo = out.ChartInfo.Masked(rendered.ChartInfo)
 	known := rendered.IDs()
 	for _, manifest := range out.All() {
@@ -204,7 +208,8 @@ func addMissing(out, other *spec.Output) {
 		if has[id] {
 			continue
 		}
-		out.Manifests, out.Independent = append(out.Manifests, manifest), false
+		out.Manifests = append(out.Manifests, manifest)
+		out.Independent = false
 		for i := range min(len(out.Secrets), len(other.Secrets)) {
 			out.Secrets[i] = withPointers(out.Secrets[i], id, other.Secrets[i][id])
 		}
@@ -286,11 +291,13 @@ func (r Rendered) NondeterministicSince(before *Rendered) *Rendered {
 	for i, want := range r.Wants {
 		marked := *want
 		if was := known[want.Key]; was == nil || was.Nondeterministic == component.NondeterministicIdentity {
-			marked.Nondeterministic, marked.NondeterministicFields = component.NondeterministicIdentity, []string{"/metadata/name"}
+			marked.Nondeterministic = component.NondeterministicIdentity
+			marked.NondeterministicFields = []string{"/metadata/name"}
 		} else {
 			changed := jsonvalue.Differences(want.Object.Object, was.Object.Object)
 			if fields := jsonvalue.Union(want.NondeterministicFields, was.NondeterministicFields, changed); len(fields) > 0 {
-				marked.Nondeterministic, marked.NondeterministicFields = cmp.Or(want.Nondeterministic, component.NondeterministicContent), fields
+				marked.Nondeterministic = cmp.Or(want.Nondeterministic, component.NondeterministicContent)
+				marked.NondeterministicFields = fields
 			}
 		}
 		r.Wants[i] = &marked

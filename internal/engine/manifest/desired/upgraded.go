@@ -14,7 +14,8 @@ func (r Rendered) withRecordedDigests(rec *record.Record) *Rendered {
 		return &r
 	}
 	r.Wants = slices.Clone(r.Wants)
-	items, stamper := rec.Keys(), record.Stamper{Key: rec.Key, Generation: rec.Generation}
+	items := rec.Keys()
+	stamper := record.Stamper{Key: rec.Key, Generation: rec.Generation}
 	for i, want := range r.Wants {
 		item := items[want.Key]
 		if item == nil || len(want.NewlyIgnored) == 0 {

@@ -58,12 +58,15 @@ func (d Difference) repeats(others []Difference) bool {
 
 // core drops the beginning and the end that both texts share, such as the rest of a URL.
 func (d Difference) core() Difference {
-	a, b := d.rendered, d.live
+	a := d.rendered
+	b := d.live
 	for a != "" && b != "" && a[0] == b[0] {
-		a, b = a[1:], b[1:]
+		a = a[1:]
+		b = b[1:]
 	}
 	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
-		a, b = a[:len(a)-1], b[:len(b)-1]
+		a = a[:len(a)-1]
+		b = b[:len(b)-1]
 	}
 	return Difference{a, b}
 }

@@ -20,7 +20,8 @@ func (r *Reader) pinBlueprint(
 		return c, nil
 	}
 	pinned := *c.Blueprint
-	c.Blueprint, c.FollowsBlueprint = &pinned, true
+	c.Blueprint = &pinned
+	c.FollowsBlueprint = true
 	if prior != nil && prior.Private.Blueprint != nil {
 		seen := *prior.Private.Blueprint
 		if seen.Namespace == pinned.Namespace && seen.Name == pinned.Name {

@@ -82,7 +82,10 @@ func (f FluxSource) Load(ctx context.Context) (*source.Artifact, error) {
 // connected returns the source with the access that it needs if it is in the cluster.
 func (r *Reader) connected(from source.Source, component component.Identity, readyTimeout time.Duration) source.Source {
 	if flux, ok := from.(FluxSource); ok {
-		flux.access, flux.cache, flux.component, flux.readyTimeout = r.Access.AsProvider(), r.Cache, component, readyTimeout
+		flux.access = r.Access.AsProvider()
+		flux.cache = r.Cache
+		flux.component = component
+		flux.readyTimeout = readyTimeout
 		return flux
 	}
 	return from

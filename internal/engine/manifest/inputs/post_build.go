@@ -36,7 +36,8 @@ func readVariables(ctx context.Context, s *session.Access, c component.Component
 	if c.PostBuild == nil {
 		return nil
 	}
-	in.Variables, in.hiddenVariables = map[string]string{}, map[string]string{}
+	in.Variables = map[string]string{}
+	in.hiddenVariables = map[string]string{}
 	secrets := map[string]any{}
 	var problems []error
 	for _, ref := range c.PostBuild.SubstituteFrom {

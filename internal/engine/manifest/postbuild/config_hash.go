@@ -51,7 +51,8 @@ func withHashes(items []*item, how *ConfigHash, prefix string) {
 		if item.failed || item.gone || !slices.Contains(restarting, item.ID().GroupKind().String()) {
 			continue
 		}
-		configMaps, secrets := how.usedBy(item.Object, "ConfigMap", all), how.usedBy(item.Object, "Secret", all)
+		configMaps := how.usedBy(item.Object, "ConfigMap", all)
+		secrets := how.usedBy(item.Object, "Secret", all)
 		if configMaps != nil || secrets != nil {
 			item.Object = item.Object.DeepCopy()
 			annotate(item.Object.Object, prefix+"/"+configMapHash, how.hashOf(configMaps))
@@ -100,9 +101,11 @@ func (c *ConfigHash) namespaceOf(obj *unstructured.Unstructured) string {
 
 // dataOf returns the decoded entries of a ConfigMap or Secret.
 func dataOf(config *unstructured.Unstructured) map[string]string {
-	plain, encoded := "data", "binaryData"
+	plain := "data"
+	encoded := "binaryData"
 	if config.GetKind() == "Secret" {
-		plain, encoded = "stringData", "data"
+		plain = "stringData"
+		encoded = "data"
 	}
 	entries := map[string]string{}
 	for _, field := range []string{encoded, plain} {
@@ -124,7 +127,8 @@ func (c *ConfigHash) hashOf(entries map[string]string) string {
 	if entries == nil {
 		return ""
 	}
-	sum, exports := sha256.New(), ""
+	sum := sha256.New()
+	exports := ""
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		fmt.Fprintf(sum, "%q: %q\n", name, entries[name])
 	}

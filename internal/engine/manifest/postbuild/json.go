@@ -70,7 +70,8 @@ func needlessRemoval(patch jsonpatch.Patch, content map[string]any) error {
 }
 
 func withEmptyAnnotations(content map[string]any) map[string]any {
-	copied, metadata := maps.Clone(content), map[string]any{}
+	copied := maps.Clone(content)
+	metadata := map[string]any{}
 	maps.Copy(metadata, jsonvalue.MapIn(content, "metadata"))
 	copied["metadata"], metadata["annotations"] = metadata, map[string]any{}
 	return copied

@@ -71,7 +71,8 @@ func missingIn(node *yaml.RNode) string {
 // keepDates turns unquoted dates into strings. Kustomize would turn them into timestamps.
 func keepDates(node *yaml.Node) {
 	if node.Kind == yaml.ScalarNode && node.ShortTag() == "!!timestamp" {
-		node.Tag, node.Style = yaml.NodeTagString, yaml.DoubleQuotedStyle
+		node.Tag = yaml.NodeTagString
+		node.Style = yaml.DoubleQuotedStyle
 	}
 	for _, inner := range node.Content {
 		keepDates(inner)
@@ -86,7 +87,8 @@ var factory = sync.OnceValue(func() *resource.Factory { return provider.NewDefau
 func merge(content map[string]any, patch *resource.Resource, targeted bool) (out map[string]any, err error) {
 	defer func() {
 		if recover() != nil {
-			out, err = nil, errMerge
+			out = nil
+			err = errMerge
 		}
 	}()
 	subject, err := factory().FromMap(content)

@@ -36,9 +36,11 @@ func lostRepetitions(path string, before, after any) (lost []string) {
 		}
 	case []any:
 		is, _ := after.([]any)
-		had, has := byMergeKey(was), byMergeKey(is)
+		had := byMergeKey(was)
+		has := byMergeKey(is)
 		for i, item := range was {
-			key, at := mergeKey(item), fmt.Sprintf("%s[%d]", path, i)
+			key := mergeKey(item)
+			at := fmt.Sprintf("%s[%d]", path, i)
 			switch kept := has[key]; {
 			case key == "", len(kept) == 0, slices.ContainsFunc(kept, func(other any) bool { return reflect.DeepEqual(item, other) }):
 			case len(kept) < len(had[key]):

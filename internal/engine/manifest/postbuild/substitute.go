@@ -72,7 +72,8 @@ func valuesOf(variables map[string]string) (map[string]string, []error) {
 }
 
 func keepsVariables(manifest object.Manifest, opts Options) bool {
-	labels, annotations := entriesOf(manifest, "labels"), entriesOf(manifest, "annotations")
+	labels := entriesOf(manifest, "labels")
+	annotations := entriesOf(manifest, "annotations")
 	_, own := object.Annotation(annotations, opts.AnnotationPrefix, ownSubstitute)
 	return labels[fluxSubstitute] == disabled || annotations[fluxSubstitute] == disabled ||
 		own == "true"
@@ -218,7 +219,8 @@ func (s *substitution) text(text string, at position) any {
 func replace(text string, values map[string]string) (out string, err error) {
 	defer func() {
 		if recover() != nil {
-			out, err = "", errMalformed
+			out = ""
+			err = errMalformed
 		}
 	}()
 	parts := strings.Split(text, endOfText)

@@ -59,7 +59,8 @@ func (u uses) addFields(value any) bool {
 func usesOf(text string) (found uses, err error) {
 	defer func() {
 		if recover() != nil {
-			found, err = nil, errMalformed
+			found = nil
+			err = errMalformed
 		}
 	}()
 	found = uses{}

@@ -44,7 +44,8 @@ func UsesOf(in spec.Input) *FileUses {
 		return u.examine(name)
 	})
 	if err != nil {
-		u.anyFile, u.anyOfChart = true, true
+		u.anyFile = true
+		u.anyOfChart = true
 	}
 	return u
 }

@@ -16,7 +16,8 @@ func (r *Renderer) NeedsHelm4(ctx context.Context, in spec.Input, failure error)
 	if failure == nil || in.Helm.Version == 4 || !tree.New(in.Files).IsChart() {
 		return false
 	}
-	in.Helm.Version, in.ForComparison = 4, true
+	in.Helm.Version = 4
+	in.ForComparison = true
 	_, err := r.Render(ctx, in)
 	return err == nil || unknownFunction.MatchString(failure.Error()) && !unknownFunction.MatchString(err.Error())
 }

@@ -90,7 +90,8 @@ func (r *Renderer) renderTemplates(ctx context.Context, in spec.Input, src tree.
 // for example because something has expired. That is not an error now.
 func evaluateAgain(ctx context.Context, input template.Input) (*template.Result, error) {
 	now := input.Now
-	input.Now, input.ForComparison = spec.OtherTime(now), true
+	input.Now = spec.OtherTime(now)
+	input.ForComparison = true
 	again, err := template.Evaluate(ctx, input)
 	if err != nil {
 		input.Now = now
@@ -125,13 +126,17 @@ func templateInput(in spec.Input, src tree.Tree, now time.Time) template.Input {
 func (r *Renderer) renderEvaluated(
 	ctx context.Context, in spec.Input, src tree.Tree, result *template.Result, failed error,
 ) (*spec.Output, error) {
-	src.Source, src.FS, src.Evaluated, src.Incomplete = src.FS, result.FS, result, failed != nil
+	src.Source = src.FS
+	src.FS = result.FS
+	src.Evaluated = result
+	src.Incomplete = failed != nil
 	if src.Incomplete && namesKustomization(src) {
 		return nil, nil
 	}
 	out, err := r.renderManifests(ctx, in, src)
 	if out != nil {
-		out.Notes, out.Generated = append(out.Notes, result.Notes...), result.Generated
+		out.Notes = append(out.Notes, result.Notes...)
+		out.Generated = result.Generated
 	}
 	return out, err
 }

@@ -47,7 +47,8 @@ func (j *Journal) Watch(in Input) Input {
 }
 
 func (j *Journal) add(function string, arguments, results []reflect.Value) {
-	call, question := Call{Function: function}, &encoder{sorted: true}
+	call := Call{Function: function}
+	question := &encoder{sorted: true}
 	if question.encode(arguments...) == nil {
 		call.Arguments = question.text
 		call.Answer, _ = digestOf(results...)

@@ -41,7 +41,8 @@ func confine(memory int64) {
 	time.Local = time.UTC
 	log.SetOutput(io.Discard)
 	if nowhere, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0); err == nil {
-		os.Stdout, os.Stderr = nowhere, nowhere
+		os.Stdout = nowhere
+		os.Stderr = nowhere
 	}
 	http.DefaultTransport = refusing{}
 	http.DefaultClient.Transport = refusing{}
@@ -142,7 +143,9 @@ func (s *server) render(text []byte) {
 	out, err := s.renderer.Render(context.Background(), in.Input) //nolint:forbidigo // the process is killed when the caller's context ends
 	result := &encoder{}
 	if failed := result.encode(reflect.ValueOf(&out).Elem(), reflect.ValueOf(&err).Elem()); failed != nil {
-		out, err, result = nil, failed, &encoder{}
+		out = nil
+		err = failed
+		result = &encoder{}
 		_ = result.encode(reflect.ValueOf(&out).Elem(), reflect.ValueOf(&err).Elem())
 	}
 	s.send(aRendering, result.text)

@@ -355,7 +355,8 @@ func (d *decoder) compound(v reflect.Value) {
 		}
 		v.Set(reflect.MakeMapWithSize(v.Type(), length))
 		for range length {
-			key, item := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
+			key := reflect.New(v.Type().Key()).Elem()
+			item := reflect.New(v.Type().Elem()).Elem()
 			d.value(key)
 			d.value(item)
 			v.SetMapIndex(key, item)
@@ -377,7 +378,8 @@ func (d *decoder) compound(v reflect.Value) {
 }
 
 func (d *decoder) function(v reflect.Value) {
-	number, function := d.number(), v.Type()
+	number := d.number()
+	function := v.Type()
 	if number == 0 {
 		return
 	}

@@ -51,9 +51,11 @@ func (r *Renderer) otherMessages(ctx context.Context, in spec.Input, seen *looke
 		return nil
 	}
 	other := in
-	other.Secrets.Alternatives, other.ForComparison = nil, true
+	other.Secrets.Alternatives = nil
+	other.ForComparison = true
 	if len(in.Secrets.Alternatives) > 0 {
-		other.Values, other.Secrets.Variant = in.Secrets.Alternatives[0].Values, spec.WithoutSecrets
+		other.Values = in.Secrets.Alternatives[0].Values
+		other.Secrets.Variant = spec.WithoutSecrets
 	}
 	other.Lookup = seen.hidden(nil)
 	_, err := r.plain.Render(ctx, other)
@@ -70,11 +72,13 @@ var token = regexp.MustCompile("[^\\s\"'`,;()\\[\\]{}]+|[\\s\"'`,;()\\[\\]{}]")
 // closestTo returns the message with the longest common beginning and end.
 func closestTo(message string, others []string) string {
 	words := token.FindAllString(message, -1)
-	best, most := "", -1
+	best := ""
+	most := -1
 	for _, other := range others {
 		first, last := sameEnds(words, token.FindAllString(other, -1))
 		if first+last > most {
-			best, most = other, first+last
+			best = other
+			most = first + last
 		}
 	}
 	return best
@@ -97,7 +101,8 @@ func sameEnds(a, b []string) (first, last int) {
 // with other values, by [redact.Redacted]. It does not change the message if other is about a
 // different problem.
 func common(message, other string) string {
-	words, others := token.FindAllString(message, -1), token.FindAllString(other, -1)
+	words := token.FindAllString(message, -1)
+	others := token.FindAllString(other, -1)
 	first, last := sameEnds(words, others)
 	if 2*(first+last) < len(words) && !sameForm(message, other) {
 		return message

@@ -38,9 +38,12 @@ func (b Blueprint) Load(ctx context.Context) (*Artifact, error) {
 			"blueprint again",
 			b.Name, b.Version, artifact.Digest)
 	}
-	artifact.Inline, artifact.URL, artifact.Revision = false, "blueprint:"+b.Name, b.Version
+	artifact.Inline = false
+	artifact.URL = "blueprint:" + b.Name
+	artifact.Revision = b.Version
 	if b.OperatorRevision != "" {
-		artifact.ArchiveDigest, artifact.ArchiveRevision = b.operatorDigest(), b.OperatorRevision
+		artifact.ArchiveDigest = b.operatorDigest()
+		artifact.ArchiveRevision = b.OperatorRevision
 	}
 	// Others can write the blueprints of a cluster.
 	artifact.Local = false

@@ -157,7 +157,8 @@ func (b Bucket) list(ctx context.Context, client *minio.Client) ([]minio.ObjectI
 	defer cancel()
 	var files []minio.ObjectInfo
 	var names []string
-	size, count := int64(0), 0
+	size := int64(0)
+	count := 0
 	for object := range client.ListObjects(ctx, b.Name, minio.ListObjectsOptions{Prefix: b.folder(), Recursive: true}) {
 		if object.Err != nil {
 			return nil, b.explain(object.Err)

@@ -108,7 +108,8 @@ func isHelmPackage(archive []byte) bool {
 func chartFiles(from *Artifact, folder string) ([]string, error) {
 	text, err := fs.ReadFile(from.FS, path.Join(folder, ignore.HelmIgnore))
 	if from.Packaged || errors.Is(err, fs.ErrNotExist) {
-		text, err = nil, nil
+		text = nil
+		err = nil
 	}
 	if err != nil {
 		return nil, err
@@ -118,7 +119,8 @@ func chartFiles(from *Artifact, folder string) ([]string, error) {
 		return nil, fmt.Errorf("%s: %w", path.Join(folder, ignore.HelmIgnore), err)
 	}
 	// The rules only ask whether something is a folder. A refused link may stand for one.
-	aFile, aFolder := memfs.File(nil), memfs.Tree(nil)
+	aFile := memfs.File(nil)
+	aFolder := memfs.Tree(nil)
 	return listFiles(from.FS, folder, func(name string, entry fs.DirEntry) bool {
 		name = filepath.FromSlash(relative(folder, name))
 		if entry.Type().IsRegular() {

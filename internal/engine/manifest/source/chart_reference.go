@@ -18,7 +18,9 @@ type ChartReference struct {
 // Source returns the source that Helm would read. It looks at local files and at the repositories of
 // `helm repo add`, but asks no server. If the reference leads nowhere, loading the source fails.
 func (r ChartReference) Source() Source {
-	r.Repository, r.Name, r.Version = strings.TrimSpace(r.Repository), strings.TrimSpace(r.Name), strings.TrimSpace(r.Version)
+	r.Repository = strings.TrimSpace(r.Repository)
+	r.Name = strings.TrimSpace(r.Name)
+	r.Version = strings.TrimSpace(r.Version)
 	from, err := r.locate()
 	if _, inRepository := from.(RepositoryChart); err == nil && !inRepository && r.Verify != (Verify{}) {
 		err = fmt.Errorf("verify requires a chart in a repository, but %q is a local chart or an archive. "+

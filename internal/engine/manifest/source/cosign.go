@@ -110,7 +110,8 @@ func (c claim) about() []string {
 
 // judge returns the reason why the claims do not approve an artifact; nil if they do.
 func judge(claims []claim, keys []crypto.PublicKey, digest string) error {
-	isSigned, others := false, []string(nil)
+	isSigned := false
+	others := []string(nil)
 	for _, c := range claims {
 		about := c.about()
 		isSigned = isSigned || len(about) > 0

@@ -188,7 +188,8 @@ func (r *reader) leaves(name string) error {
 		return errors.New(problem)
 	}
 	for above, steps := dir, r.dir; !isCheckout(above) && filepath.Dir(above) != above; {
-		above, steps = filepath.Dir(above), filepath.Join(steps, "..")
+		above = filepath.Dir(above)
+		steps = filepath.Join(steps, "..")
 		if inside, err := filepath.Rel(above, target); err == nil && filepath.IsLocal(inside) {
 			path, _ := filepath.Rel(above, dir)
 			return fmt.Errorf("%s, or use the directory that contains both: source = { directory = %q } and path = %q",

@@ -86,9 +86,11 @@ func (g Git) Resolve(ctx context.Context) (Pin, error) {
 // find returns the branch or tag and its commit. If it does not exist, the error lists what the
 // server has.
 func (g Git) find(refs *packp.AdvRefs) (name, commit string, err error) {
-	kind, folder := "tag", "refs/tags/"
+	kind := "tag"
+	folder := "refs/tags/"
 	if g.Branch != "" {
-		kind, folder = "branch", "refs/heads/"
+		kind = "branch"
+		folder = "refs/heads/"
 	}
 	var have []string
 	for _, ref := range slices.Sorted(maps.Keys(refs.References)) {

@@ -23,7 +23,8 @@ func (a Downloader) FetchBase(ctx context.Context, base component.GitBase) (*Art
 	if err != nil {
 		return nil, err
 	}
-	g.Commit, g.Submodules = strings.ToLower(base.Ref), base.Submodules
+	g.Commit = strings.ToLower(base.Ref)
+	g.Submodules = base.Submodules
 	if !plumbing.IsHash(g.Commit) {
 		err := g.withServer(ctx, func(_ gitServer, refs *packp.AdvRefs) (err error) {
 			g.Commit, err = commitOf(refs, cmp.Or(base.Ref, "HEAD"))

@@ -48,7 +48,8 @@ func (l linked) follow(at, link string, through []string) error {
 	if content, isFile := l.own[target]; isFile {
 		return l.addFile(at, content)
 	}
-	files, links := below(l.files, target), below(l.links, target)
+	files := below(l.files, target)
+	links := below(l.links, target)
 	if len(files)+len(links) == 0 {
 		return l.addFile(at, memfs.File([]byte(l.unpacker.links[link])))
 	}
@@ -81,7 +82,8 @@ func (l linked) addFile(name string, file memfs.Node) error {
 // target returns the path after all links in it are resolved. It returns false if the links form a
 // loop.
 func (l linked) target(name string) (string, bool) {
-	at, rest := ".", strings.Split(name, "/")
+	at := "."
+	rest := strings.Split(name, "/")
 	for hops := 0; len(rest) > 0; {
 		next := path.Join(at, rest[0])
 		rest = rest[1:]
@@ -97,7 +99,8 @@ func (l linked) target(name string) (string, bool) {
 		if hops > maxLinks {
 			return "", false
 		}
-		at, rest = ".", append(strings.Split(to, "/"), rest...)
+		at = "."
+		rest = append(strings.Split(to, "/"), rest...)
 	}
 	return at, true
 }

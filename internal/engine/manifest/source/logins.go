@@ -28,7 +28,9 @@ func (a Downloader) withHelmLogin(repository string) Downloader {
 	}
 	for _, entry := range helmRepositories() {
 		if entry.Password != "" && strings.TrimSuffix(plain(entry.URL), "/") == strings.TrimSuffix(plain(repository), "/") {
-			known.URL, known.Username, known.Password = repository, entry.Username, entry.Password
+			known.URL = repository
+			known.Username = entry.Username
+			known.Password = entry.Password
 			known.PassCredentials = known.PassCredentials || entry.PassCredentialsAll
 			a.Registries = append(slices.Clip(a.Registries), known)
 			break

@@ -131,6 +131,7 @@ func (o OCI) download(ctx context.Context, meant Pin) (*Artifact, error) {
 	if err != nil {
 		return nil, err
 	}
-	artifact.URL, artifact.Revision = o.URL, meant.Revision
+	artifact.URL = o.URL
+	artifact.Revision = meant.Revision
 	return artifact, nil
 }

@@ -55,7 +55,8 @@ func (r Registries) For(address string) Registry {
 	for _, registry := range r {
 		prefix := strings.TrimSuffix(plain(registry.URL), "/")
 		if (address == prefix || strings.HasPrefix(address, prefix+"/")) && len(prefix) >= longest {
-			best, longest = registry, len(prefix)
+			best = registry
+			longest = len(prefix)
 		}
 	}
 	return best

@@ -257,7 +257,8 @@ func (c RepositoryChart) download(ctx context.Context, at string, file published
 	if strings.HasPrefix(at, ociScheme) {
 		return c.Access.layerAt(ctx, at, file.layers...)
 	}
-	access, origin := c.Access.withHelmLogin(c.Repository), c.Repository
+	access := c.Access.withHelmLogin(c.Repository)
+	origin := c.Repository
 	switch {
 	case sameHost(at, origin), IsBucketURL(at):
 	case IsBucketURL(origin):

@@ -74,7 +74,8 @@ func newBucketFile(ctx context.Context, address string, block Registry) (*bucket
 // askBucket requests a file in a bucket. A GET without success is an error. The response to HEAD can have
 // any status, because it has no body that gives the reason.
 func (a Downloader) askBucket(ctx context.Context, method, address, origin string, headers http.Header) (*http.Response, error) {
-	block, inOrigin := a.For(address), sameHost(address, origin)
+	block := a.For(address)
+	inOrigin := sameHost(address, origin)
 	if own := a.For(origin); inOrigin && own.URL != "" {
 		block = own
 	}

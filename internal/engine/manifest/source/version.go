@@ -26,7 +26,8 @@ func newest(names []string, constraint string) (string, error) {
 	if err != nil {
 		return "", noMatch(names, constraint)
 	}
-	best, highest := "", (*semver.Version)(nil)
+	best := ""
+	highest := (*semver.Version)(nil)
 	for _, name := range names {
 		// A "+" cannot stand in a tag of an OCI registry.
 		version, err := semver.NewVersion(strings.ReplaceAll(name, "_", "+"))
@@ -35,7 +36,8 @@ func newest(names []string, constraint string) (string, error) {
 		}
 		// Beside 1.1.0, the tag 1.1 usually moves from release to release.
 		if highest == nil || version.GreaterThan(highest) || version.Equal(highest) && isExact(name) && !isExact(best) {
-			best, highest = name, version
+			best = name
+			highest = version
 		}
 	}
 	if highest == nil {

@@ -33,7 +33,8 @@ func ReadAwaited(
 	for _, want := range wants {
 		change := &decide.Change{Want: want, Action: decide.Await, Privacy: c.Privacy(want.Key)}
 		found.Changes = append(found.Changes, change)
-		notReadyReason, readable := "its kind is not served yet", true
+		notReadyReason := "its kind is not served yet"
+		readable := true
 
 		if unserved[want.ID] == nil {
 			change.Live, notReadyReason, err = readOther(ctx, s, want.Type, want.ID)

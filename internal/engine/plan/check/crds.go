@@ -22,7 +22,8 @@ import (
 // CRD gets the digest of its manifest. So later applies leave it alone until the manifest changes.
 func (x objectChecker) checkCRD(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	// An object can be checked more than once, as after a conflict.
-	change.CRDHeldBack, change.LiveIsNewer = false, false
+	change.CRDHeldBack = false
+	change.LiveIsNewer = false
 	if !changesCRDInPlace(change) {
 		return nil, nil
 	}

@@ -144,7 +144,8 @@ func awaitOther(
 	if i := slices.IndexFunc(set.Awaited, func(c *decide.Change) bool { return c.ID == id }); i >= 0 {
 		// The apply waits for it already, but has to do so no later than in this object's wave. Change a copy,
 		// because the request shares the original.
-		awaited, want := *set.Awaited[i], *set.Awaited[i].Want
+		awaited := *set.Awaited[i]
+		want := *set.Awaited[i].Want
 		want.Policies.ApplyOrder = min(want.Policies.ApplyOrder, change.Policies.ApplyOrder)
 		awaited.Want, set.Awaited[i] = &want, &awaited
 		return nil, nil

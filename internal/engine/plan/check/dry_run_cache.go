@@ -89,7 +89,8 @@ func (c *DryRunCache) load() {
 		return
 	}
 
-	c.loaded, c.entries = true, map[string]time.Time{}
+	c.loaded = true
+	c.entries = map[string]time.Time{}
 	if c.dir == "" {
 		return
 	}

@@ -39,7 +39,8 @@ func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refu
 		}
 	}
 
-	change.Action, change.Immutable = decide.Recreate, true
+	change.Action = decide.Recreate
+	change.Immutable = true
 	_, err := send.TryUpdate(ctx, t.access, by, change)
 	return send.Prediction{Pods: updated.Pods}, err
 }

@@ -69,7 +69,8 @@ func refuseLosses(
 		err := refuseWrite(ctx, s, req, change, namedLosses)
 		if cluster.IsUnnamedLoss(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
 			// Only its reapply interval has passed, which no plan can announce.
-			change.Action, err = decide.Keep, nil
+			change.Action = decide.Keep
+			err = nil
 		}
 
 		problems = append(problems, err)
@@ -93,7 +94,8 @@ func refuseDeletion(
 		return s.ConnectionError(err)
 	}
 
-	prefix, what := s.Options.AnnotationPrefix, "its data"
+	prefix := s.Options.AnnotationPrefix
+	what := "its data"
 	lost := consent.NamedLosses.Lacks(loss.Of(dataOwner, nil))
 	if len(lost) == 0 {
 		return consent.refuseProtectedPVCs(

@@ -46,7 +46,8 @@ func announceDeletions(
 			continue
 		}
 
-		at, by := moves.ObjectOf(owner, removal.Item.ID), moves.Loss{Owner: owner.ID}
+		at := moves.ObjectOf(owner, removal.Item.ID)
+		by := moves.Loss{Owner: owner.ID}
 		// Only a plan refuses the move. An apply still notes the deletion for the others.
 		if getter := tracker.Lose(at, by); getter != "" && !applying {
 			problems = append(problems, moveError(removal.Item.ID, by, getter, prefix))
@@ -108,7 +109,8 @@ func (o *owners) checkCreate(change *decide.Change) error {
 // moveError returns the error of an object that moves between two components without an order. It
 // says how to move the object.
 func moveError(id object.ID, by moves.Loss, getter, prefix string) error {
-	from, to := moves.ComponentOf(by.Owner), moves.ComponentOf(getter)
+	from := moves.ComponentOf(by.Owner)
+	to := moves.ComponentOf(getter)
 	problem := &fault.ObjectError{
 		ID:    id,
 		Title: "Moved object would be deleted",

@@ -17,7 +17,8 @@ import (
 // spreadDeletions marks the objects of a terminating type or Namespace as terminating. Kubernetes deletes
 // them a little later, so an apply that kept them would end without them.
 func spreadDeletions(live observe.LiveObjects) {
-	types, namespaces := map[schema.GroupKind]*metav1.Time{}, map[string]*metav1.Time{}
+	types := map[schema.GroupKind]*metav1.Time{}
+	namespaces := map[string]*metav1.Time{}
 	for id, obj := range live {
 		switch id.GroupKind() {
 		case crd.Kind:
@@ -41,7 +42,8 @@ func spreadDeletions(live observe.LiveObjects) {
 func (x objectChecker) recheckVanished(
 	ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error,
 ) error {
-	types, namespaces := map[schema.GroupKind]bool{}, map[string]bool{}
+	types := map[schema.GroupKind]bool{}
+	namespaces := map[string]bool{}
 	for _, change := range changes {
 		// If the create is unchecked, the object may exist after all.
 		absent := change.Action == decide.Create && change.Unchecked == ""

@@ -101,7 +101,8 @@ func resolve(
 
 // undiscoveredKinds returns the kinds of objects whose aggregated API server does not answer.
 func undiscoveredKinds(ctx context.Context, s *session.Access, wants []*component.Want) observe.Unreadable {
-	undiscovered, asked := observe.Unreadable{}, map[schema.GroupVersionKind]bool{}
+	undiscovered := observe.Unreadable{}
+	asked := map[schema.GroupVersionKind]bool{}
 	for _, want := range wants {
 		gvk := want.Object.GroupVersionKind()
 		if asked[gvk] || want.Type.Resource.Resource != "" || object.IsBuiltin(gvk.Group) {

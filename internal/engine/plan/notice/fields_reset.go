@@ -103,7 +103,8 @@ func lostFieldOf(n Notice, line string) lostField {
 func sumUpLostFields(notices []Notice) (single, common []Notice) {
 	// Find the objects that lose each field. If their values differ, the printed line has none.
 	var fields []lostField
-	objects, printed := map[lostField][]string{}, map[lostField]string{}
+	objects := map[lostField][]string{}
+	printed := map[lostField]string{}
 	for _, n := range notices {
 		for _, line := range n.lines[1:] {
 			field := lostFieldOf(n, line)

@@ -41,7 +41,8 @@ func outOfSyncOrder(writes []*decide.Change, prefix string) map[*decide.Change]b
 		places = append(places, place)
 	}
 
-	ordered, broken := map[*decide.Change]bool{}, false
+	ordered := map[*decide.Change]bool{}
+	broken := false
 	for _, place := range places {
 		hasSyncOrder := place.phase != 0 || place.wave != 0
 		if hasSyncOrder && !hasOurAnnotation(place.Change, prefix, "apply-order") {

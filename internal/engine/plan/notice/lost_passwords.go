@@ -21,7 +21,8 @@ func lostPasswords(prefix string, removals []*record.Removal, prior *record.Prio
 
 	var secrets []string
 	for _, removal := range removals {
-		item, stateJSON := removal.Item, prior.Objects[removal.Item.Key]
+		item := removal.Item
+		stateJSON := prior.Objects[removal.Item.Key]
 		namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: item.ID.Namespace}
 		// Only a deleted StatefulSet whose PVCs stay matters. In a deleted Namespace, they do not stay.
 		if removal.Orphan || deleted[namespace] || !orphansPVCs(prior, item) || len(pvcsThatStay(item, stateJSON)) == 0 {

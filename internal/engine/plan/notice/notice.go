@@ -110,7 +110,8 @@ func (t *topic) linesOf(notices []Notice) []string {
 
 // body joins the notices of the topic.
 func (t *topic) body(notices []Notice) []string {
-	single, common := notices, []Notice(nil)
+	single := notices
+	common := []Notice(nil)
 	if t.sumUp != nil {
 		single, common = t.sumUp(notices)
 	}

@@ -13,9 +13,11 @@ import (
 // orphanedObjects returns a notice for each removal that has a reason to stay. reasons has them by key. A group can
 // stand for its CRDs only if all that leave stay for the same reason. So a sum never seems to include a deleted one.
 func orphanedObjects(removals []*record.Removal, reasons map[string]string) (notices []Notice) {
-	reasonOfGroup, mixed := map[string]string{}, map[string]bool{}
+	reasonOfGroup := map[string]string{}
+	mixed := map[string]bool{}
 	for _, removal := range removals {
-		group, reason := definedGroup(removal.Item.ID), reasons[removal.Item.Key]
+		group := definedGroup(removal.Item.ID)
+		reason := reasons[removal.Item.Key]
 		if other, seen := reasonOfGroup[group]; seen && other != reason {
 			mixed[group] = true
 		}
@@ -46,7 +48,8 @@ func definedGroup(id object.ID) (group string) {
 // sumUpOrphanedCRDs counts the CRDs that stay for the same reason. A line for each would push the lost data of a
 // destroy off the screen. A sum takes the place of its first CRD, because advice about volumes can end the list.
 func sumUpOrphanedCRDs(notices []Notice) (all, _ []Notice) {
-	groups, summed := map[string][]string{}, map[string]bool{}
+	groups := map[string][]string{}
+	summed := map[string]bool{}
 	for _, n := range notices {
 		if n.group != "" {
 			groups[n.remark] = append(groups[n.remark], n.group)

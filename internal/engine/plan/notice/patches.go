@@ -28,7 +28,8 @@ func Patched(
 	ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured,
 ) []Notice {
 	// Compare with what the patch really sends, which lacks the provider's annotations and the ignored fields.
-	want, sent := *change.Want, *change
+	want := *change.Want
+	sent := *change
 	want.Object, want.Ignored, sent.Want = &unstructured.Unstructured{Object: send.PatchContent(s, change)}, nil, &want
 	return slices.Concat(differencesOf(topicPatched, s, change, predicted), ValuesReplaced(ctx, s, &sent, predicted))
 }

@@ -17,7 +17,8 @@ func IsCreation(entry string) bool { return overview.ParseEntry(entry).Verb == o
 // Terraform passes nothing of the approved plan to the apply of a create, but it refuses the apply if
 // the repeated plan has other values. So an object that appears in between is never overwritten.
 func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]string) Planned {
-	p.Changes, p.CreateOrAdopt = maps.Clone(p.Changes), map[string]bool{}
+	p.Changes = maps.Clone(p.Changes)
+	p.CreateOrAdopt = map[string]bool{}
 
 	for _, change := range changes {
 		if !p.isNew(change.Key) {
@@ -55,9 +56,11 @@ func (p Planned) countsWith(undecided map[string]bool) counts {
 	for key, entry := range p.Changes {
 		switch {
 		case undecided[key]:
-			all.created, all.undecided = all.created-1, all.undecided+1
+			all.created = all.created - 1
+			all.undecided = all.undecided + 1
 		case entry == adopted:
-			all.created, all.adopted = all.created-1, all.adopted+1
+			all.created = all.created - 1
+			all.adopted = all.adopted + 1
 		}
 	}
 	return all

@@ -13,7 +13,8 @@ import (
 // ChangedInputs returns the sorted names of the inputs that differ from those in a record, and that only take effect
 // with an apply. It leaves out the source.
 func ChangedInputs(c component.Component, in *inputs.Set, rec *record.Record) []string {
-	before, after := inputTexts(rec.Inputs), inputTexts(c.Inputs)
+	before := inputTexts(rec.Inputs)
+	after := inputTexts(c.Inputs)
 	// The record has only keyed hashes of these inputs.
 	changed := map[string]bool{
 		"sensitive_values or set_sensitive": rec.Sensitive != c.SensitiveHash(rec.Key),

@@ -142,7 +142,8 @@ type masking struct {
 // maskDerivedFields compares the first preview with the others. What differs between them derives from an unknown
 // value.
 func (e Estimate) maskDerivedFields() *masking {
-	first, others := e.Placeholders[0], []map[string]string{e.Placeholders[1].Planned.Objects}
+	first := e.Placeholders[0]
+	others := []map[string]string{e.Placeholders[1].Planned.Objects}
 	if e.Former != nil {
 		others = append(others, e.Former.Planned.Objects)
 	}

@@ -15,7 +15,8 @@ import (
 // privacy says what the plan does not print of each object. A guessed secret hides only its own line of a text, unless
 // the other lines can have a former secret that the plan does not know.
 func (p Preview) privacy() display.PrivacyOf {
-	mayBeEdited, byLine := p.editedObjects(), p.knowsFormerSecrets()
+	mayBeEdited := p.editedObjects()
+	byLine := p.knowsFormerSecrets()
 	// A variable such as ${PASSWORD} is no secret. It only hides a field in which somebody may have replaced it.
 	unedited := p.Component
 	unedited.Hidden.Variables = nil
@@ -41,7 +42,8 @@ func (p Preview) editedObjects() func(key string) bool {
 		return func(string) bool { return false }
 	}
 
-	allEdited, edited := !component.IsGood(prior.Status), map[string]bool{}
+	allEdited := !component.IsGood(prior.Status)
+	edited := map[string]bool{}
 	for key, entry := range prior.Changes {
 		verb := overview.ParseEntry(entry).Verb
 		edited[key] = verb == overview.Drifted || verb == overview.Imported

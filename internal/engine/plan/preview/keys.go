@@ -15,7 +15,8 @@ func (p Preview) RenamedKeys() map[string]object.ID {
 		return nil
 	}
 
-	renamed, manifestIDs := map[string]object.ID{}, p.Desired.Placements(p.Component.ObjectNamespace())
+	renamed := map[string]object.ID{}
+	manifestIDs := p.Desired.Placements(p.Component.ObjectNamespace())
 	for _, item := range p.Baseline.Prior.Private.Inventory {
 		id, err := object.ParseID(item.ID)
 		if err != nil {

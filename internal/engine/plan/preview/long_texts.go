@@ -38,7 +38,8 @@ func (p Preview) changedLongTexts() fields.LongTexts {
 	texts := fields.LongTexts{}
 	if prior := p.Baseline.Prior; prior != nil {
 		maps.Copy(texts, p.LongTexts(p.differingObjects(prior.Objects, p.Planned.Objects)))
-		changing, mayBeEdited := p.differingObjects(p.Planned.Objects, prior.Objects), p.editedObjects()
+		changing := p.differingObjects(p.Planned.Objects, prior.Objects)
+		mayBeEdited := p.editedObjects()
 		maps.Copy(texts, p.LongTexts(changing))
 
 		// Where an edited object gets a variable such as ${PASSWORD} back, the line that it replaces can have the

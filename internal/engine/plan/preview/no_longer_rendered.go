@@ -18,7 +18,8 @@ import (
 // Secret does not exist. Once the hook is purged, the cluster is the same with and without it. So its
 // absence from the manifests is no reason for an apply, and state keeps it until the next revision.
 func (p Planned) WithNoLongerRendered(base record.Baseline) Planned {
-	p.Objects, p.ManifestDigests = maps.Clone(p.Objects), maps.Clone(p.ManifestDigests)
+	p.Objects = maps.Clone(p.Objects)
+	p.ManifestDigests = maps.Clone(p.ManifestDigests)
 	for _, item := range base.Inventory() {
 		_, rendered := p.Objects[item.Key]
 		digest, known := base.Prior.Private.ManifestDigests[item.Key]

@@ -45,7 +45,8 @@ func (p Preview) Waves() (waves component.Waves) {
 func (p Preview) orderOf(c overview.Change) overview.Order {
 	var writes []overview.Write
 	var userWaves component.Waves
-	waves, purges := p.Waves(), false
+	waves := p.Waves()
+	purges := false
 	for _, want := range inWaves(p.Desired.Rendered) {
 		if !isChanged(c, want) {
 			continue
@@ -55,7 +56,8 @@ func (p Preview) orderOf(c overview.Change) overview.Order {
 		write := overview.Write{Key: want.Key, Wave: waves.Number(policies.ApplyOrder)}
 		// A temporary or replaced hook ends with its event, which is no purge that the user has ordered.
 		if policies.PurgeOrder != nil && !want.IsTemporary() && !want.IsHookWithSharedID() {
-			write.PurgedAfter, purges = max(write.Wave, waves.Number(*policies.PurgeOrder)), true
+			write.PurgedAfter = max(write.Wave, waves.Number(*policies.PurgeOrder))
+			purges = true
 		}
 		// The provider itself gives the folder crds/ a wave, so that one is not the user's.
 		if want.Origin.Folder != object.ChartCRDs {

@@ -27,7 +27,9 @@ func (p Preview) Overview() (text string, known bool) {
 	maps.DeleteFunc(c.Entries, func(key, _ string) bool { return p.Planned.CreateOrAdopt[key] })
 	if p.UnknownSettings {
 		// Settings decide which objects stay, and what happens to pods.
-		c.Deleted, c.Staying, c.Entries = nil, nil, nil
+		c.Deleted = nil
+		c.Staying = nil
+		c.Entries = nil
 	}
 
 	// The counts leave out postponed deletions, which are still worth an overview.

@@ -96,7 +96,8 @@ func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
 
 	// A hash cannot be searched for. So this collects each text that may be a secret, from both sides of the objects
 	// that differ.
-	candidates, long := map[string]bool{}, p.changedLongTexts()
+	candidates := map[string]bool{}
+	long := p.changedLongTexts()
 	for _, sides := range [][2]map[string]string{{prior.Objects, p.Planned.Objects}, {p.Planned.Objects, prior.Objects}} {
 		for key, text := range sides[0] {
 			// The planned side of an unknown object can differ when Terraform plans again. Its prior side cannot.

@@ -11,10 +11,13 @@ import (
 // schemaChanges compares the schemas of the CRDs in the manifests with those in private state, by key and version.
 // Without these, or if a manifest contains secrets, the plan shows only digests.
 func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
-	all, prior := map[string]map[string]overview.Schema{}, p.Baseline.Prior
+	all := map[string]map[string]overview.Schema{}
+	prior := p.Baseline.Prior
 	for _, want := range p.Desired.Rendered.Wants {
 		key := want.Key
-		before, after, packed := prior.Objects[key], p.Planned.Objects[key], prior.Private.Schemas[key]
+		before := prior.Objects[key]
+		after := p.Planned.Objects[key]
+		packed := prior.Private.Schemas[key]
 		if packed == nil || before == after || len(want.Secrets) > 0 || p.Planned.UnknownContent[key] {
 			continue
 		}

@@ -34,7 +34,8 @@ func isSkippedCRD(c component.Component, rec *record.Record, planned Planned, it
 // read them.
 func (p Preview) SkipCRDs() *record.Prior {
 	prior := *p.Baseline.Prior
-	prior.Objects, prior.Private.ManifestDigests = map[string]string{}, maps.Clone(prior.Private.ManifestDigests)
+	prior.Objects = map[string]string{}
+	prior.Private.ManifestDigests = maps.Clone(prior.Private.ManifestDigests)
 	maps.Copy(prior.Objects, p.Baseline.Prior.Objects)
 
 	for key, item := range p.SkippedCRDs() {

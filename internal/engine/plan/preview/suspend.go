@@ -36,7 +36,9 @@ func (p Planned) Suspend(c component.Component, prior *record.Prior) (_ Planned,
 		ManifestDigests: before.Private.ManifestDigests,
 		Summary:         summary,
 	}
-	p.Objects, p.Changes = maps.Clone(before.Objects), maps.Clone(before.Changes)
-	p.Revision, p.Status = max(before.Revision, 1), record.StatusSuspended
+	p.Objects = maps.Clone(before.Objects)
+	p.Changes = maps.Clone(before.Changes)
+	p.Revision = max(before.Revision, 1)
+	p.Status = record.StatusSuspended
 	return p, warnings
 }

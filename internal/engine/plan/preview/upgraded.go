@@ -18,7 +18,9 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 		return nil
 	}
 
-	unchanged, recorded, stamper := map[string]bool{}, p.Baseline.Record.Keys(), p.Stamper()
+	unchanged := map[string]bool{}
+	recorded := p.Baseline.Record.Keys()
+	stamper := p.Stamper()
 	for _, want := range p.Desired.Rendered.Wants {
 		item := recorded[want.Key]
 		// The state differs from the record's text if the object has drifted. The digest of a hook can have a suffix
@@ -70,8 +72,10 @@ func (p Preview) PriorManifestDigests() map[string]string {
 // formerDigest returns the digest of an object's text without the masks and the ignored fields that are new
 // since the last apply. It is empty if the content of the object is not known.
 func (p Preview) formerDigest(key string, want *component.Want) string {
-	masks, former := maskerOf(p.Request()), *want
-	former.Ignored, former.Secrets = want.FormerlyIgnored(), maps.Clone(want.Secrets)
+	masks := maskerOf(p.Request())
+	former := *want
+	former.Ignored = want.FormerlyIgnored()
+	former.Secrets = maps.Clone(want.Secrets)
 	maps.DeleteFunc(former.Secrets, func(pointer string, _ bool) bool {
 		_, masked := masks.Before[key][pointer]
 		return !masked

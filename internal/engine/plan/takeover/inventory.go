@@ -91,7 +91,8 @@ func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]helmObj
 				objects = append(objects, nil)
 			case objects[at][0].Policies.Delete == component.DeleteOrphan:
 				// A newer revision asks to keep the object, although it may not have reached it.
-				want.Policies.Delete, want.Policies.DeleteExplicit = component.DeleteOrphan, true
+				want.Policies.Delete = component.DeleteOrphan
+				want.Policies.DeleteExplicit = true
 			}
 			objects[at] = append(objects[at], &helmManifest{want, revision})
 		}

@@ -142,7 +142,8 @@ func itemOfRelease(want *component.Want, stamps record.Stamper, stateJSON string
 
 	switch want.Policies.Reconcile {
 	case component.ReconcileOnce:
-		item.Digest, item.Phase = record.CreateOnceDigest, record.Completed
+		item.Digest = record.CreateOnceDigest
+		item.Phase = record.Completed
 	case component.ReconcileOnObjectOrComponentChange:
 		item.Phase = record.Completed
 	}

@@ -60,7 +60,8 @@ func (pc *peerCheck) decisiveAPIs(ctx context.Context) []string {
 // create an object that is missing, or update one of its own. It does not write an object of this component, such as
 // the Secret in which a chart looks for its password.
 func (pc *peerCheck) mayChange(query lookup.Query, unknown forecast.Effect) bool {
-	id, rendered := forecast.IDOf(query), pc.current.Desired.Rendered
+	id := forecast.IDOf(query)
+	rendered := pc.current.Desired.Rendered
 	if slices.ContainsFunc(rendered.Wants, func(own *component.Want) bool { return own.ID == id }) {
 		return false
 	}

@@ -23,7 +23,8 @@ func decodeProcargs(block []byte) []string {
 		if !complete {
 			return nil
 		}
-		arguments, rest = append(arguments, string(argument)), after
+		arguments = append(arguments, string(argument))
+		rest = after
 	}
 	return arguments
 }

@@ -76,7 +76,8 @@ func (m *Tracker) AwaitPlans(ctx context.Context) {
 	defer cancel()
 	for {
 		m.mu.Lock()
-		remaining, changed := len(m.planning), m.changed
+		remaining := len(m.planning)
+		changed := m.changed
 		m.mu.Unlock()
 		if remaining == 0 {
 			return

@@ -61,7 +61,8 @@ func (t *Terminal) subscriber(key componentKey, name func() string) Subscriber {
 		}
 		w := t.waits[key]
 		if !w.lasts() {
-			w.began, w.shown = time.Now(), ""
+			w.began = time.Now()
+			w.shown = ""
 		}
 		w.line, w.over = line, ctx.Done()
 		if !w.showing && w.hasNews() {
@@ -81,7 +82,8 @@ func (t *Terminal) show(w *shownWait) {
 			t.unlocked(func() { time.Sleep(pause) })
 			continue
 		}
-		line, failed := w.line, false
+		line := w.line
+		failed := false
 		t.unlocked(func() { failed = t.writeLine(line) != nil })
 		w.written = time.Now()
 		if !failed {

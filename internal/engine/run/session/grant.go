@@ -60,9 +60,12 @@ func (g Grant) commands(namespace string, scopes []Scope) []string {
 	}
 	// A later version of the chart can need another role, which must not collide with this one.
 	sum := sha256.Sum256(fmt.Append(nil, g.User, resources))
-	name, kubectl, kind := fmt.Sprintf("component-%s-%x", g.Component, sum[:3]), "kubectl", "ClusterRole"
+	name := fmt.Sprintf("component-%s-%x", g.Component, sum[:3])
+	kubectl := "kubectl"
+	kind := "ClusterRole"
 	if namespace != "" {
-		kubectl, kind = "kubectl -n "+namespace, "Role"
+		kubectl = "kubectl -n " + namespace
+		kind = "Role"
 	}
 	role := strings.ToLower(kind)
 	create := fmt.Sprintf("%s create %s %s --verb=%s --resource=%s", kubectl, role, name, strings.Join(lifeVerbs, ","), strings.Join(resources, ","))

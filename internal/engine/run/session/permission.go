@@ -76,9 +76,11 @@ func GrantAdvice(err error) string {
 	}
 	plural, subresource, _ := strings.Cut(refusal.Resource.Resource, "/")
 	resource := path.Join(schema.GroupResource{Resource: plural, Group: refusal.Resource.Group}.String(), subresource)
-	role, scope := "clusterrole", ""
+	role := "clusterrole"
+	scope := ""
 	if refusal.Namespace != "" {
-		role, scope = "role", " -n "+refusal.Namespace
+		role = "role"
+		scope = " -n " + refusal.Namespace
 	}
 	return fmt.Sprintf("An administrator can grant the permission with these commands:\n"+
 		"  kubectl%[1]s create %[2]s %[3]s --verb=%[4]s --resource=%[5]s\n"+

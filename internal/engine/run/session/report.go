@@ -22,7 +22,8 @@ func Reported(err error) (problems []error) {
 		copied := *ofObject
 		copied.Advice = strings.TrimSpace(copied.Advice + "\n\n" + GrantAdvice(problem))
 		if !slices.ContainsFunc(ofObjects, func(earlier *fault.ObjectError) bool { return earlier.Absorb(&copied) }) {
-			ofObjects, problems = append(ofObjects, &copied), append(problems, &copied)
+			ofObjects = append(ofObjects, &copied)
+			problems = append(problems, &copied)
 		}
 	}
 	return problems

@@ -121,7 +121,8 @@ func (c certificate) hasKey(key string) bool {
 
 // isSignedBy reports whether a CA signed the certificate.
 func (c certificate) isSignedBy(ca certificate) bool {
-	own, signer := c.parsed(), ca.parsed()
+	own := c.parsed()
+	signer := ca.parsed()
 	return own != nil && signer != nil && signer.CheckSignature(own.SignatureAlgorithm, own.RawTBSCertificate, own.Signature) == nil
 }
 

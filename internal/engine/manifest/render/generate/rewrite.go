@@ -127,17 +127,22 @@ func (r *rewriter) branch(branch *parse.BranchNode) {
 func (r *rewriter) loop(branch *parse.BranchNode) {
 	r.pipe(branch.Pipe, r.siteOf(branch.Pipe))
 	r.named++
-	number, around := strconv.Itoa(r.named), r.loopsUsed
-	key, item := "$_key"+number, "$_item"+number
-	r.loops, r.loopsUsed = append(r.loops, key, item), false
+	number := strconv.Itoa(r.named)
+	around := r.loopsUsed
+	key := "$_key" + number
+	item := "$_item" + number
+	r.loops = append(r.loops, key, item)
+	r.loopsUsed = false
 	r.list(branch.List)
 	inside := r.loopsUsed
-	r.loops, r.loopsUsed = r.loops[:len(r.loops)-2], around || inside
+	r.loops = r.loops[:len(r.loops)-2]
+	r.loopsUsed = around || inside
 	r.list(branch.ElseList)
 	if !inside {
 		return
 	}
-	pipe, pos := branch.Pipe, branch.Pipe.Pos
+	pipe := branch.Pipe
+	pos := branch.Pipe.Pos
 	var own []parse.Node
 	for i, declared := range pipe.Decl {
 		from := item
@@ -152,7 +157,8 @@ func (r *rewriter) loop(branch *parse.BranchNode) {
 	if branch.ElseList != nil {
 		branch.ElseList.Nodes = append(own, branch.ElseList.Nodes...)
 	}
-	pipe.Decl, pipe.IsAssign = []*parse.VariableNode{named(pos, key), named(pos, item)}, false
+	pipe.Decl = []*parse.VariableNode{named(pos, key), named(pos, item)}
+	pipe.IsAssign = false
 	pipe.Cmds = append(pipe.Cmds, r.call(pos, "items"))
 }
 

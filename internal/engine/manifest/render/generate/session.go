@@ -93,7 +93,8 @@ func (s *Session) Asked() bool { return len(s.drawn)+len(s.used) > 0 }
 // Helpers returns the content of the variable in rewritten templates. functions are the original
 // functions. rewrite is called for each argument of tpl.
 func (s *Session) Helpers(functions template.FuncMap, rewrite func(text string) string) map[string]any {
-	s.functions, s.rewrite = functions, rewrite
+	s.functions = functions
+	s.rewrite = rewrite
 	ordered := OrderedFunctions()
 	return map[string]any{
 		"begin":   s.begin,

@@ -34,7 +34,8 @@ const separator = "\n---"
 func newSites(source Source, root *parse.ListNode) *sites {
 	s := &sites{text: source.Text, left: cmp.Or(source.Left, "{{"), start: int(root.Pos)}
 	s.end = min(endOf(root), len(s.text))
-	s.names, s.parents = map[[2]int]string{}, map[cursor]parent{}
+	s.names = map[[2]int]string{}
+	s.parents = map[cursor]parent{}
 	for at := s.start; at < s.end; at++ {
 		found := strings.Index(s.text[at:s.end], separator)
 		if found < 0 {
@@ -141,7 +142,8 @@ func (s *sites) readAbove(c cursor) parent {
 // actions print.
 func (s *sites) object(pos int) string {
 	pos = min(max(pos, s.start), s.end)
-	start, end := s.start, s.end
+	start := s.start
+	end := s.end
 	if before, _ := slices.BinarySearch(s.separators, pos-len(separator)+1); before > 0 {
 		start = s.separators[before-1] + 1
 	}
@@ -227,7 +229,8 @@ var fieldAt = regexp.MustCompile(`^[.$\w]+`)
 func (s *sites) call(pos parse.Pos) string {
 	const most = 100
 	text := s.text[min(int(pos), len(s.text)):]
-	depth, quote := 0, rune(0)
+	depth := 0
+	quote := rune(0)
 	for at, char := range text {
 		switch {
 		case char == '\n' || at > most:

@@ -12,7 +12,8 @@ import (
 // nearestKey returns the path in the defaults that was probably meant; nil if none is close. That is a
 // similar key in the same map, or else the same key in another one.
 func nearestKey(defaults map[string]any, path jsonvalue.Path) jsonvalue.Path {
-	parent, key := path[:len(path)-1], path[len(path)-1]
+	parent := path[:len(path)-1]
+	key := path[len(path)-1]
 	content, _ := jsonvalue.ValueAt(defaults, parent.Pointer())
 	siblings, _ := content.(map[string]any)
 	if sibling := phrase.Nearest(key, slices.Collect(maps.Keys(siblings))); sibling != "" {

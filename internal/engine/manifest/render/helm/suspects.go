@@ -92,7 +92,8 @@ func (k chartKeys) isGlobal(path jsonvalue.Path) bool {
 
 // mayBeUsed reports whether a template may use a value, now or when some feature is switched on.
 func (k chartKeys) mayBeUsed(u *usage.Usage, path jsonvalue.Path) bool {
-	parent, key := path[:len(path)-1], path[len(path)-1]
+	parent := path[:len(path)-1]
+	key := path[len(path)-1]
 	// A map that is passed on whole would excuse every typo, also while its feature is switched off.
 	isTypo := misspells(path, nearestKey(k.defaults, path))
 	for start := range path {
@@ -129,7 +130,8 @@ func misspells(path, nearest jsonvalue.Path) bool {
 	if len(nearest) != len(path) {
 		return false
 	}
-	key, meant := path[len(path)-1], nearest[len(path)-1]
+	key := path[len(path)-1]
+	meant := nearest[len(path)-1]
 	if phrase.EditDistance(key, meant) != 1 || strings.ContainsAny(key+meant, "0123456789") {
 		return false
 	}

@@ -74,7 +74,8 @@ func (h helm3) configure(c *chart.Chart, values map[string]any) (*Configured, er
 
 func (h helm3) part(c *chart.Chart, folder string) Part {
 	file := func(f *chart.File) File { return File{f.Name, f.Data} }
-	keywords, sources := c.Metadata.Keywords, c.Metadata.Sources
+	keywords := c.Metadata.Keywords
+	sources := c.Metadata.Sources
 	return Part{
 		Name: c.Name(), Folder: folder, Templates: mapped(c.Templates, file), Files: mapped(c.Files, file), Defaults: c.Values, Schema: c.Schema,
 		Subcharts: mapped(c.Dependencies(), func(sub *chart.Chart) Part { return h.part(sub, folder+"charts/"+sub.Name()+"/") }),
@@ -84,7 +85,8 @@ func (h helm3) part(c *chart.Chart, folder string) Part {
 		prepare: func(templates []File) {
 			c.Templates = mapped(templates, func(f File) *chart.File { return &chart.File{Name: f.Name, Data: f.Data} })
 			// The function sortAlpha sorts in place.
-			c.Metadata.Keywords, c.Metadata.Sources = slices.Clone(keywords), slices.Clone(sources)
+			c.Metadata.Keywords = slices.Clone(keywords)
+			c.Metadata.Sources = slices.Clone(sources)
 		},
 	}
 }
@@ -97,7 +99,8 @@ func (helm3) evaluate(c *chart.Chart, r Release, cluster Cluster, values chartut
 	// Charts look for the suffix of a distribution, such as "-gke" and "-eks", so it is kept.
 	version.Version = r.KubeVersion
 	caps := chartutil.DefaultCapabilities.Copy()
-	caps.KubeVersion, caps.APIVersions = *version, r.APIVersions
+	caps.KubeVersion = *version
+	caps.APIVersions = r.APIVersions
 	options := chartutil.ReleaseOptions{Name: r.Name, Namespace: r.Namespace, Revision: r.Revision, IsInstall: r.IsInstall, IsUpgrade: r.IsUpgrade}
 	// The values are merged already, so Helm gets none to merge.
 	top, err := chartutil.ToRenderValuesWithSchemaValidation(&chart.Chart{Metadata: c.Metadata}, nil, options, caps, skipSchema)

@@ -91,9 +91,11 @@ func stepsOf(options Options, o Object, span int) *object.Hook {
 	if own("reconcile-policy") {
 		return nil
 	}
-	before, after := "pre-upgrade", "post-upgrade"
+	before := "pre-upgrade"
+	after := "post-upgrade"
 	if options.IsInstall {
-		before, after = "pre-install", "post-install"
+		before = "pre-install"
+		after = "post-install"
 	}
 	steps := o.Settings.describe(o.Object, own("purge-order"))
 	// Workloads often share the account of a migration, and a new account makes the tokens of their pods invalid.
@@ -157,7 +159,8 @@ func turnOf(o Object, install bool) turn {
 // add adds the objects of a revision. A hook that runs before the waves may share its ID with a later
 // object. Other objects with the same ID stay in the manifests, and are refused as duplicates.
 func (p *Placement) add(objects []Object, install bool) {
-	highest, added := map[object.ID]turn{}, map[object.ID]bool{}
+	highest := map[object.ID]turn{}
+	added := map[object.ID]bool{}
 	for _, o := range objects {
 		highest[o.ID()] = max(highest[o.ID()], turnOf(o, install))
 	}

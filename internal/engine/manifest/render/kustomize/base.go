@@ -155,7 +155,8 @@ func (b gitBases) restoreOrigins(root string, built *resource.Resource) error {
 // restore corrects one origin, and reports whether it has changed.
 func (b gitBases) restore(root string, origin *resource.Origin) bool {
 	before := *origin
-	origin.Path, origin.ConfiguredIn = filepath.ToSlash(origin.Path), filepath.ToSlash(origin.ConfiguredIn)
+	origin.Path = filepath.ToSlash(origin.Path)
+	origin.ConfiguredIn = filepath.ToSlash(origin.ConfiguredIn)
 	for _, file := range []*string{&origin.Path, &origin.ConfiguredIn} {
 		folder, inside := treeOf(path.Join(root, *file))
 		if base, found := b[folder]; found {

@@ -111,7 +111,10 @@ func (s *survey) chartInput(folder string, k *types.Kustomization, entry types.H
 		return in, fmt.Errorf("the source has no chart in %q. Add the chart, or name its repo and set dependency_update = true in the component", at)
 	}
 	in = s.in
-	in.Files.Path, in.Post, in.Helm.Integers, in.Helm.SkipCRDs = at, nil, nil, !entry.IncludeCRDs
+	in.Files.Path = at
+	in.Post = nil
+	in.Helm.Integers = nil
+	in.Helm.SkipCRDs = !entry.IncludeCRDs
 	// These are the defaults of `helm template`.
 	in.Release.Name = cmp.Or(entry.ReleaseName, entry.NameTemplate, "release-name")
 	in.Release.Namespace = cmp.Or(entry.Namespace, s.namespace, in.Release.Namespace)
@@ -140,7 +143,8 @@ func (s *survey) chart(folder string, k *types.Kustomization, entry types.HelmCh
 		return nil, err
 	}
 	maps.Copy(s.charts.Generated, rescoped(pass.Generated, "", scope))
-	s.charts.ChartName, s.charts.Notes = pass.ChartName, append(s.charts.Notes, pass.Notes...)
+	s.charts.ChartName = pass.ChartName
+	s.charts.Notes = append(s.charts.Notes, pass.Notes...)
 	s.charts.Repeatable = s.charts.Repeatable && pass.Repeatable
 	manifests := pass.CRDs
 	for _, crd := range pass.CRDs {

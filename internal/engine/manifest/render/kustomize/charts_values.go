@@ -60,7 +60,8 @@ func valuesIn(files fs.FS, name string) (map[string]any, error) {
 }
 
 func withInline(values map[string]any, entry types.HelmChart) (map[string]any, error) {
-	weak, strong := values, entry.ValuesInline
+	weak := values
+	strong := entry.ValuesInline
 	switch entry.ValuesMerge {
 	case "replace":
 		return strong, nil

@@ -70,7 +70,8 @@ func (s sourceFiles) ReadFile(name string) ([]byte, error) {
 		return nil, fmt.Errorf("'%s' must resolve to a file", name)
 	}
 	name = inner(name)
-	text, err := s.fetched[name], error(nil)
+	text := s.fetched[name]
+	err := error(nil)
 	if text == nil {
 		text, err = fs.ReadFile(s.source, name)
 	}

@@ -60,7 +60,8 @@ func kustomizationPass(ctx context.Context, cache *helm.Cache, in spec.Input, sr
 // buildObjects returns the objects of a kustomization as kustomize prints them, without those that
 // have problems, and all problems.
 func buildObjects(ctx context.Context, seen *survey) ([]object.Manifest, error) {
-	src, problems := seen.src, seen.problems
+	src := seen.src
+	problems := seen.problems
 	if len(problems) > 0 {
 		return nil, errors.Join(problems...)
 	}

@@ -56,7 +56,8 @@ type needs struct {
 }
 
 func (n *needs) outline(folder string) error {
-	k, text := new(types.Kustomization), n.outlines[folder]
+	k := new(types.Kustomization)
+	text := n.outlines[folder]
 	if object.CheckAliases(text) == nil {
 		// Blanks can have the wrong type, but the other fields are still read.
 		_ = yaml.Unmarshal(text, k)

@@ -104,7 +104,8 @@ func (s *survey) folder(folder string) {
 		return
 	}
 	k.FixKustomization()
-	outer, inheriting := s.namespace, s.charts.inheriting
+	outer := s.namespace
+	inheriting := s.charts.inheriting
 	s.namespace = cmp.Or(k.Namespace, outer)
 	for _, list := range entriesOf(&k) {
 		plugging := s.plugging
@@ -172,7 +173,8 @@ func widerSource(src tree.Tree, target string) string {
 		if name == "." || name == ".." || name == "/" || directory == "~" {
 			return "Use a source that contains it too, such as a directory further up. Then set path to the folder to deploy"
 		}
-		directory, folder = path.Dir(directory), path.Join(name, folder)
+		directory = path.Dir(directory)
+		folder = path.Join(name, folder)
 	}
 	return fmt.Sprintf("To include it, set source = { directory = %q } and path = %q", directory, folder)
 }

@@ -73,7 +73,8 @@ func counterparts(out, other *Output) [][2]object.Manifest {
 		return all
 	}
 	var pairs [][2]object.Manifest
-	others, byID := index(other), map[object.ID]object.Manifest{}
+	others := index(other)
+	byID := map[object.ID]object.Manifest{}
 	for _, manifest := range other.All() {
 		byID[manifest.ID()] = manifest
 	}

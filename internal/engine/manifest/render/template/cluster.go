@@ -18,7 +18,8 @@ func kubernetesVersion(text string) *version.Info {
 	info := &version.Info{GitVersion: text}
 	if match := majorMinor.FindStringSubmatch(text); match != nil {
 		info.GitVersion = "v" + strings.TrimPrefix(text, "v")
-		info.Major, info.Minor = match[1], match[2]
+		info.Major = match[1]
+		info.Minor = match[2]
 	}
 	return info
 }
@@ -31,7 +32,8 @@ func apiResources(versions []string) []*metav1.APIResourceList {
 	lists := map[string]*metav1.APIResourceList{}
 	var sorted []*metav1.APIResourceList
 	for _, text := range slices.Sorted(slices.Values(versions)) {
-		served, kind := text, ""
+		served := text
+		kind := ""
 		parts := strings.Split(text, "/")
 		if len(parts) == 3 || len(parts) == 2 && apiVersion.MatchString(parts[0]) && !apiVersion.MatchString(parts[1]) {
 			kind = parts[len(parts)-1]

@@ -60,7 +60,8 @@ func (s *set) explain(err error) *problem {
 	}
 	found := &problem{}
 	errors.As(err, &found.absent)
-	text, context := err.Error(), ""
+	text := err.Error()
+	context := ""
 	if match := located.FindStringSubmatch(text); match != nil {
 		line, _ := strconv.Atoi(match[3])
 		if match[1] == "file" && match[2] == strconv.Itoa(s.current) {
@@ -68,7 +69,8 @@ func (s *set) explain(err error) *problem {
 		} else {
 			found.way = append(found.way, s.place(match[1], match[2], line))
 		}
-		context, text = match[4], match[5]
+		context = match[4]
+		text = match[5]
 	} else if match := unnamed.FindStringSubmatch(text); match != nil {
 		text = match[1]
 	}
@@ -78,7 +80,8 @@ func (s *set) explain(err error) *problem {
 		return found
 	}
 	if match := called.FindStringSubmatch(text); match != nil {
-		context, text = "", match[2]
+		context = ""
+		text = match[2]
 		if !silent[match[1]] {
 			found.way = append(found.way, match[1])
 		}

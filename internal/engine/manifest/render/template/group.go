@@ -68,7 +68,8 @@ func (g *group) output(s *set, source string) (*output, error) {
 		out.content = content
 		return out, nil
 	}
-	out.name, out.text = strings.TrimSuffix(source, g.config.suffix), string(content)
+	out.name = strings.TrimSuffix(source, g.config.suffix)
+	out.text = string(content)
 	if !utf8.Valid(content) && (object.IsManifestFile(out.name) || path.Ext(out.name) == ".tpl") {
 		out.text = string(object.UTF8(content))
 	}

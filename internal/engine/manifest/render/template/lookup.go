@@ -12,7 +12,8 @@ import (
 // lookupFunctions returns functions that read clusters: that of the component, the provider's main
 // cluster, and those of kubeconfigs from templates.
 func lookupFunctions(in Input) template.FuncMap {
-	own, main := clusterReader{in.Lookup, lookup.Own, ""}, clusterReader{in.Lookup, lookup.Main, ""}
+	own := clusterReader{in.Lookup, lookup.Own, ""}
+	main := clusterReader{in.Lookup, lookup.Main, ""}
 	with := func(kubeconfig string) clusterReader { return clusterReader{in.Lookup, lookup.Other, kubeconfig} }
 	functions := template.FuncMap{
 		"lookup":              own.object,

@@ -72,7 +72,8 @@ func textName(number int) string { return fmt.Sprintf("tpl#%d", number) }
 // add parses a file. Templates can include it by its path in the folder.
 func (s *set) add(out *output) error {
 	number := len(s.sources)
-	s.sources, s.current = append(s.sources, out), number
+	s.sources = append(s.sources, out)
+	s.current = number
 	if err := s.parse(s.templates, fileName(number), out.text, number); err != nil {
 		return err
 	}
@@ -139,7 +140,8 @@ func recovered(err *error) {
 // execute evaluates a file that was added before.
 func (s *set) execute(number int) (err error) {
 	out := s.sources[number]
-	s.current, out.number = number, number
+	s.current = number
+	out.number = number
 	if s.session != nil {
 		s.session.Start()
 	}
@@ -152,7 +154,8 @@ func (s *set) execute(number int) (err error) {
 		return err
 	}
 	content := append([]byte{}, s.run.top.Bytes()...)
-	out.content, out.marks = content, s.run.marks
+	out.content = content
+	out.marks = s.run.marks
 	out.evaluated = string(content) != out.text
 	return nil
 }

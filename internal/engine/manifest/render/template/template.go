@@ -94,7 +94,8 @@ func Evaluate(ctx context.Context, in Input) (*Result, error) {
 		}
 	}
 	if result != nil {
-		result.Notes, result.Generated = notes, in.Generated
+		result.Notes = notes
+		result.Generated = in.Generated
 		if session != nil {
 			result.Generated = session.Values()
 		}

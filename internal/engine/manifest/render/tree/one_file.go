@@ -25,6 +25,9 @@ func (t Tree) OneFile() (Tree, error) {
 	if err != nil {
 		return t, err
 	}
-	t.FS, t.Path, t.File, t.Chart = memfs.New(map[string][]byte{file: text}), path.Dir(file), file, false
+	t.FS = memfs.New(map[string][]byte{file: text})
+	t.Path = path.Dir(file)
+	t.File = file
+	t.Chart = false
 	return t, nil
 }

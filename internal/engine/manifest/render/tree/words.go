@@ -62,7 +62,8 @@ func quoteAt(line []byte, column int, word string) []byte {
 	if column > len(runes) {
 		return line
 	}
-	before, rest := string(runes[:column]), string(runes[column:])
+	before := string(runes[:column])
+	rest := string(runes[column:])
 	if !strings.HasPrefix(rest, word) {
 		return line
 	}

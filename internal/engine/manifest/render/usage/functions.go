@@ -7,7 +7,9 @@ func (u *Usage) call(function string, arguments []operand) []variable {
 	if len(arguments) == 0 {
 		return nil
 	}
-	first, rest, last := arguments[0], arguments[1:], len(arguments)-1
+	first := arguments[0]
+	rest := arguments[1:]
+	last := len(arguments) - 1
 	switch function {
 	case "not", "empty", "eq", "ne", "kindIs", "kindOf", "typeIs", "typeOf":
 		return nil

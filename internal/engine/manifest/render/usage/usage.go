@@ -64,7 +64,8 @@ func (u *Usage) Add(name, text string) {
 	if !strings.Contains(text, "{{") {
 		return
 	}
-	trees, file := map[string]*parse.Tree{}, parse.New(name)
+	trees := map[string]*parse.Tree{}
+	file := parse.New(name)
 	file.Mode = parse.SkipFuncCheck
 	if _, err := file.Parse(text, "", "", trees); err != nil {
 		return

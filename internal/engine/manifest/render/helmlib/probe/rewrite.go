@@ -19,7 +19,8 @@ func MayAsk(text []byte) bool { return bytes.Contains(text, []byte(helmCall)) }
 // cannot be parsed, so that Helm reports the error.
 func Rewrite(text string) []byte {
 	rewritten := []byte(text)
-	tree, trees := parse.New(""), map[string]*parse.Tree{}
+	tree := parse.New("")
+	trees := map[string]*parse.Tree{}
 	tree.Mode = parse.SkipFuncCheck
 	if _, err := tree.Parse(text, "", "", trees); err == nil {
 		for _, defined := range trees {

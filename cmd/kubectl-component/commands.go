@@ -23,9 +23,13 @@ type commands struct {
 func newCommand(p *plugin.Plugin) *cobra.Command {
 	c := &commands{plugin: p, kube: genericclioptions.NewConfigFlags(false)}
 	root := &cobra.Command{
-		Use: "kubectl-component", Version: version, Short: "Shows the components that terraform-provider-component manages. It changes nothing.",
-		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl component"},
-		SilenceErrors: true, SilenceUsage: true, CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
+		Use:               "kubectl-component",
+		Version:           version,
+		Short:             "Shows the components that terraform-provider-component manages. It changes nothing.",
+		Annotations:       map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl component"},
+		SilenceErrors:     true,
+		SilenceUsage:      true,
+		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
 	}
 	flags := root.PersistentFlags()
 	flags.StringVarP(&c.output, "output", "o", "", "output format: json")
@@ -42,7 +46,10 @@ func newCommand(p *plugin.Plugin) *cobra.Command {
 func (c *commands) list() *cobra.Command {
 	var all bool
 	command := &cobra.Command{
-		Use: "list", Aliases: []string{"ls"}, Short: "List components with their state and health", Args: cobra.NoArgs,
+		Use:     "list",
+		Aliases: []string{"ls"},
+		Short:   "List components with their state and health",
+		Args:    cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
 			if err := c.connect(); err != nil {
 				return err
@@ -77,7 +84,8 @@ func (c *commands) status() *cobra.Command {
 // named returns a command about one component.
 func (c *commands) named(verb, description string, run func(ctx context.Context, name string) error) *cobra.Command {
 	return &cobra.Command{
-		Use: verb + " NAME", Short: description,
+		Use:   verb + " NAME",
+		Short: description,
 		RunE: func(command *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return fmt.Errorf("%s needs the name of one component: kubectl component list shows them", verb)

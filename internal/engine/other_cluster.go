@@ -79,7 +79,8 @@ func refreshElsewhere(s *session.Access, id component.Identity, prior record.Pri
 	former := prior.Private.ClusterID
 	if !s.Options.AllowClusterChange {
 		return &Refreshed{
-			State: prior.State, Private: prior.Private,
+			State:   prior.State,
+			Private: prior.Private,
 			Warnings: []fault.Warning{{
 				Title: fmt.Sprintf("Component %s was not refreshed", id),
 				Lines: []string{fmt.Sprintf(" It is in the cluster with ID %s, but the provider points to the cluster with ID %s. "+
@@ -101,7 +102,10 @@ func refreshElsewhere(s *session.Access, id component.Identity, prior record.Pri
 	}
 	return &Refreshed{
 		State: record.State{
-			Objects: map[string]string{}, Changes: map[string]string{}, Status: record.StatusClusterChanged, Artifact: prior.Artifact,
+			Objects:   map[string]string{},
+			Changes:   map[string]string{},
+			Status:    record.StatusClusterChanged,
+			Artifact:  prior.Artifact,
 			ChartInfo: prior.ChartInfo,
 		},
 		Private:  record.Private{Instance: prior.Private.Instance, ClusterID: clusterID, Install: true},

@@ -77,7 +77,11 @@ func (c Change) Diff() (string, error) {
 		return all
 	}
 	return difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
-		A: lines(c.Before), B: lines(c.After), FromFile: "a/" + c.Name, ToFile: "b/" + c.Name, Context: 3,
+		A:        lines(c.Before),
+		B:        lines(c.After),
+		FromFile: "a/" + c.Name,
+		ToFile:   "b/" + c.Name,
+		Context:  3,
 	})
 }
 

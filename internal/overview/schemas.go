@@ -73,8 +73,10 @@ func (c Change) schemaLines() []string {
 		var all Schema
 		for _, s := range c.Schemas[key] {
 			all = Schema{
-				Removed: jsonvalue.Union(all.Removed, s.Removed), Stricter: jsonvalue.Union(all.Stricter, s.Stricter),
-				Defaults: jsonvalue.Union(all.Defaults, s.Defaults), Added: max(all.Added, s.Added),
+				Removed:  jsonvalue.Union(all.Removed, s.Removed),
+				Stricter: jsonvalue.Union(all.Stricter, s.Stricter),
+				Defaults: jsonvalue.Union(all.Defaults, s.Defaults),
+				Added:    max(all.Added, s.Added),
 			}
 		}
 		added += all.Added

@@ -44,8 +44,16 @@ func (p *Plugin) History(ctx context.Context, name string) error {
 	rows := [][]string{{"REVISION", "TIME", "RESULT", "SOURCE", "VERSION", "APP VERSION", "CHANGES"}}
 	for i, e := range entries {
 		all[i] = revision{
-			Revision: e.Revision, Time: e.Time.Truncate(time.Second), Result: e.Result, Source: e.Artifact.URL, SourceRevision: e.Artifact.Revision,
-			SourceDigest: e.Artifact.Digest, Chart: e.ChartName, AppVersion: e.AppVersion, Changes: e.Summary, Cause: e.Cause,
+			Revision:       e.Revision,
+			Time:           e.Time.Truncate(time.Second),
+			Result:         e.Result,
+			Source:         e.Artifact.URL,
+			SourceRevision: e.Artifact.Revision,
+			SourceDigest:   e.Artifact.Digest,
+			Chart:          e.ChartName,
+			AppVersion:     e.AppVersion,
+			Changes:        e.Summary,
+			Cause:          e.Cause,
 		}
 		rows = append(rows, []string{fmt.Sprint(e.Revision), e.Time.Format(time.RFC3339), e.Result, e.Artifact.URL,
 			chartOf(e.ChartName, e.Artifact.Revision), e.AppVersion, e.Summary})

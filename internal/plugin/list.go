@@ -27,8 +27,14 @@ type summary struct {
 
 func summaryOf(rec *record.Record, about *health.Report) summary {
 	s := summary{
-		Namespace: rec.Namespace, Name: rec.Name, State: about.Status, Reason: about.Reason, Health: about.Health, Revision: rec.Revision,
-		AppVersion: rec.ChartInfo.AppVersion, Updated: rec.Updated.Truncate(time.Second),
+		Namespace:  rec.Namespace,
+		Name:       rec.Name,
+		State:      about.Status,
+		Reason:     about.Reason,
+		Health:     about.Health,
+		Revision:   rec.Revision,
+		AppVersion: rec.ChartInfo.AppVersion,
+		Updated:    rec.Updated.Truncate(time.Second),
 	}
 	if rec.Chart {
 		s.Chart = rec.ChartName

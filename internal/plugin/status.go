@@ -149,8 +149,15 @@ type objectStatus struct {
 }
 
 func statusOf(s *follow.Snapshot, diagnosis []string) status {
-	all := status{summary: summaryOf(s.Record, s.Report), Result: s.Result, Cause: s.Cause, Groups: []groupStatus{},
-		Diagnosis: strings.Join(diagnosis, "\n"), Failure: s.Record.LastCause(), Rejections: s.Rejections()}
+	all := status{
+		summary:    summaryOf(s.Record, s.Report),
+		Result:     s.Result,
+		Cause:      s.Cause,
+		Groups:     []groupStatus{},
+		Diagnosis:  strings.Join(diagnosis, "\n"),
+		Failure:    s.Record.LastCause(),
+		Rejections: s.Rejections(),
+	}
 	for _, group := range s.Groups {
 		objects := make([]objectStatus, len(group.Objects))
 		for i, o := range group.Objects {

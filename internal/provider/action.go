@@ -45,11 +45,13 @@ func actionSchema(description string, more map[string]schema.Attribute) schema.S
 		"namespace": namespace,
 		"name":      name,
 		"timeout": schema.StringAttribute{
-			Optional: true, Validators: []validator.String{validate.PositiveDuration()},
+			Optional:            true,
+			Validators:          []validator.String{validate.PositiveDuration()},
 			MarkdownDescription: "Time limit. Default: `" + phrase.ShortDuration(defaultReadyTimeout) + "`.",
 		},
 		"show_logs": schema.BoolAttribute{
-			Optional: true, MarkdownDescription: "Shows logs even if they [cannot be masked](../guides/watching.md#logs-and-secrets).",
+			Optional:            true,
+			MarkdownDescription: "Shows logs even if they [cannot be masked](../guides/watching.md#logs-and-secrets).",
 		},
 	}
 	maps.Copy(attributes, more)
@@ -59,7 +61,8 @@ func actionSchema(description string, more map[string]schema.Attribute) schema.S
 // accountOfAction returns the attribute service_account_name of the actions that write.
 func accountOfAction() schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{validate.DNSSubdomain(253)},
+		Optional:   true,
+		Validators: []validator.String{validate.DNSSubdomain(253)},
 		MarkdownDescription: "ServiceAccount that the action impersonates to change objects. Default: the one that the last apply " +
 			"used. Set it if other users can edit the Secrets of the namespace.",
 	}
@@ -87,8 +90,10 @@ func (a *componentAction) invoke(
 		}
 	})
 	operator, err := e.Operator(ctx, engine.Operation{
-		Component: id, ServiceAccount: account.ValueString(), DefaultServiceAccount: a.data.settings.DefaultServiceAccount,
-		ShowLogs: m.ShowLogs.ValueBool(),
+		Component:             id,
+		ServiceAccount:        account.ValueString(),
+		DefaultServiceAccount: a.data.settings.DefaultServiceAccount,
+		ShowLogs:              m.ShowLogs.ValueBool(),
 	})
 	if err == nil {
 		operator.Timeout = durationOr(m.Timeout, defaultReadyTimeout)

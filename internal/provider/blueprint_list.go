@@ -43,8 +43,12 @@ func (l *blueprintList) fill(ctx context.Context, e *engine.Engine, id component
 		return
 	}
 	model := blueprintModel{
-		Name: types.StringValue(id.Name), Namespace: types.StringValue(id.Namespace),
-		Cluster: textOrNull(id.Cluster), Directory: types.StringNull(), Storage: types.StringNull(), HistoryLimit: types.Int64Null(),
+		Name:         types.StringValue(id.Name),
+		Namespace:    types.StringValue(id.Namespace),
+		Cluster:      textOrNull(id.Cluster),
+		Directory:    types.StringNull(),
+		Storage:      types.StringNull(),
+		HistoryLimit: types.Int64Null(),
 	}
 	model.setID()
 	model.setContent(found.Files, found.Digest)

@@ -60,9 +60,12 @@ func (r *blueprintResource) planContent(
 		prior = nil
 		addWarnings(diags, e.BlueprintReplaced(ctx, state.identity()))
 	}
-	options := blueprint.PlanOptions{Prior: prior, IsReplaced: func() bool {
-		return r.data.replacements.IsReplaced(ctx, blueprintInstance(*plan, blueprint.Private{}).Owner)
-	}}
+	options := blueprint.PlanOptions{
+		Prior: prior,
+		IsReplaced: func() bool {
+			return r.data.replacements.IsReplaced(ctx, blueprintInstance(*plan, blueprint.Private{}).Owner)
+		},
+	}
 	var digest string
 	var warnings []fault.Warning
 	err := connectErr

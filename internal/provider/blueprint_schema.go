@@ -64,7 +64,9 @@ func blueprintSchema() schema.Schema {
 			},
 			"cluster": clusterAttribute("blueprint", replace),
 			"files": schema.MapAttribute{
-				Optional: true, Computed: true, ElementType: types.StringType,
+				Optional:    true,
+				Computed:    true,
+				ElementType: types.StringType,
 				MarkdownDescription: "Files of the blueprint, as a map from paths to contents: `{ \"app.yaml\" = file(\"app.yaml\") " +
 					"}`. Paths are relative, and can contain folders. The files can total at most 10 MiB. Terraform shows them " +
 					"and keeps them in its state, so use templates or encrypted files for secret values. With `directory`, the " +
@@ -98,7 +100,8 @@ func blueprintSchema() schema.Schema {
 				Validators: []validator.Int64{int64validator.AtLeast(1)},
 			},
 			"id": schema.StringAttribute{
-				Computed: true, MarkdownDescription: "Namespace and name of the blueprint, as `namespace/name` or `cluster:namespace/name`.",
+				Computed:            true,
+				MarkdownDescription: "Namespace and name of the blueprint, as `namespace/name` or `cluster:namespace/name`.",
 			},
 			"digest": schema.StringAttribute{Computed: true,
 				MarkdownDescription: "Digest of the files, such as `sha256:…`. The plan already shows " +
@@ -141,8 +144,11 @@ func (m blueprintModel) blueprint() blueprint.Blueprint {
 		limit = m.HistoryLimit.ValueInt64()
 	}
 	return blueprint.Blueprint{
-		Identity: m.identity(), Storage: m.storage(), Files: values.Texts(m.Files), HistoryLimit: int(limit),
-		Inputs: inputsOf(m, blueprintSchema()),
+		Identity:     m.identity(),
+		Storage:      m.storage(),
+		Files:        values.Texts(m.Files),
+		HistoryLimit: int(limit),
+		Inputs:       inputsOf(m, blueprintSchema()),
 	}
 }
 

@@ -47,12 +47,14 @@ func decryptionBlock() schema.Block {
 					"private keys.",
 				Attributes: map[string]schema.Attribute{
 					"namespace": schema.StringAttribute{
-						Optional: true, MarkdownDescription: "Namespace of the Secret. Default: the component's namespace.",
-						Validators: []validator.String{validate.DNSLabel()},
+						Optional:            true,
+						MarkdownDescription: "Namespace of the Secret. Default: the component's namespace.",
+						Validators:          []validator.String{validate.DNSLabel()},
 					},
 					"name": schema.StringAttribute{
-						Optional: true, MarkdownDescription: "Name of the Secret. It is required.",
-						Validators: []validator.String{validate.DNSSubdomain(253)},
+						Optional:            true,
+						MarkdownDescription: "Name of the Secret. It is required.",
+						Validators:          []validator.String{validate.DNSSubdomain(253)},
 					},
 				},
 			},
@@ -74,7 +76,9 @@ func (m componentModel) decryption(diags *diag.Diagnostics) *component.Decryptio
 				"Set the name argument in the secret block.")
 		}
 		decryption.Secret = &component.Reference{
-			Kind: "Secret", Namespace: values.StringOr(secret.Namespace, m.Namespace.ValueString()), Name: secret.Name.ValueString(),
+			Kind:      "Secret",
+			Namespace: values.StringOr(secret.Namespace, m.Namespace.ValueString()),
+			Name:      secret.Name.ValueString(),
 		}
 	}
 	return decryption
@@ -128,7 +132,8 @@ func postBuildBlock() schema.Block {
 			"hashes of the configuration.",
 		Attributes: map[string]schema.Attribute{
 			"substitute": schema.MapAttribute{
-				Optional: true, ElementType: types.StringType,
+				Optional:    true,
+				ElementType: types.StringType,
 				MarkdownDescription: "Values of variables. They replace `${NAME}` and `${NAME:-default}` in all objects. A variable " +
 					"without a value and a default is an error. See [Variables](../guides/kustomize-and-yaml.md#substitute-variables).",
 				Validators: []validator.Map{
@@ -157,12 +162,16 @@ func patchBlock() schema.Block {
 		"group": "API group of the objects", "version": "API version of the objects", "kind": "Kind of the objects",
 		"name": "Name of the objects", "namespace": "Namespace of the objects",
 	} {
-		target[name] = schema.StringAttribute{Optional: true, MarkdownDescription: what + ", as a regular expression that must match " +
-			"the whole string."}
+		target[name] = schema.StringAttribute{
+			Optional: true,
+			MarkdownDescription: what + ", as a regular expression that must match " +
+				"the whole string.",
+		}
 	}
 	for name, example := range map[string]string{"label": "app=web", "annotation": "tier=front"} {
 		target[name+"_selector"] = schema.StringAttribute{
-			Optional: true, MarkdownDescription: "Selector for the " + name + "s of the objects, such as `" + example + "`.",
+			Optional:            true,
+			MarkdownDescription: "Selector for the " + name + "s of the objects, such as `" + example + "`.",
 		}
 	}
 	return schema.ListNestedBlock{
@@ -192,13 +201,15 @@ func imageBlock() schema.Block {
 		NestedObject: schema.NestedBlockObject{
 			Attributes: map[string]schema.Attribute{
 				"name": schema.StringAttribute{
-					Required: true, MarkdownDescription: "Name of the image in the manifests, without a tag.",
-					Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+					Required:            true,
+					MarkdownDescription: "Name of the image in the manifests, without a tag.",
+					Validators:          []validator.String{stringvalidator.LengthAtLeast(1)},
 				},
 				"new_name": schema.StringAttribute{Optional: true, MarkdownDescription: "New name of the image."},
 				"new_tag":  schema.StringAttribute{Optional: true, MarkdownDescription: "New tag of the image."},
 				"digest": schema.StringAttribute{
-					Optional: true, MarkdownDescription: "New digest of the image, such as `sha256:…`. It replaces a tag.",
+					Optional:            true,
+					MarkdownDescription: "New digest of the image, such as `sha256:…`. It replaces a tag.",
 				},
 			},
 		},
@@ -223,8 +234,10 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 	}
 	for _, from := range elementsAs[sourceOfVariables](ctx, model.SubstituteFrom, diags) {
 		build.SubstituteFrom = append(build.SubstituteFrom, component.Reference{
-			Kind: from.Kind.ValueString(), Namespace: values.StringOr(from.Namespace, m.Namespace.ValueString()),
-			Name: from.Name.ValueString(), Optional: from.Optional.ValueBool(),
+			Kind:      from.Kind.ValueString(),
+			Namespace: values.StringOr(from.Namespace, m.Namespace.ValueString()),
+			Name:      from.Name.ValueString(),
+			Optional:  from.Optional.ValueBool(),
 		})
 	}
 	for _, patch := range elementsAs[patchModel](ctx, model.Patches, diags) {
@@ -232,8 +245,10 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 	}
 	for _, image := range elementsAs[imageModel](ctx, model.Images, diags) {
 		build.Images = append(build.Images, component.Image{
-			Name: image.Name.ValueString(), NewName: image.NewName.ValueString(), NewTag: image.NewTag.ValueString(),
-			Digest: image.Digest.ValueString(),
+			Name:    image.Name.ValueString(),
+			NewName: image.NewName.ValueString(),
+			NewTag:  image.NewTag.ValueString(),
+			Digest:  image.Digest.ValueString(),
 		})
 	}
 	return build
@@ -244,9 +259,13 @@ func (p patchModel) patch() component.Patch {
 	target := values.ObjectAs[targetModel](p.Target)
 	if target != nil {
 		patch.Target = &component.PatchTarget{
-			Group: target.Group.ValueString(), Version: target.Version.ValueString(), Kind: target.Kind.ValueString(),
-			Name: target.Name.ValueString(), Namespace: target.Namespace.ValueString(),
-			LabelSelector: target.LabelSelector.ValueString(), AnnotationSelector: target.AnnotationSelector.ValueString(),
+			Group:              target.Group.ValueString(),
+			Version:            target.Version.ValueString(),
+			Kind:               target.Kind.ValueString(),
+			Name:               target.Name.ValueString(),
+			Namespace:          target.Namespace.ValueString(),
+			LabelSelector:      target.LabelSelector.ValueString(),
+			AnnotationSelector: target.AnnotationSelector.ValueString(),
 		}
 	}
 	return patch

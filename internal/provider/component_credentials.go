@@ -36,18 +36,22 @@ var credentialAttributes = map[string]schema.Attribute{
 			"provider's `registry` block.",
 	},
 	"repository_password": schema.StringAttribute{
-		Optional: true, Sensitive: true,
+		Optional:  true,
+		Sensitive: true,
 		MarkdownDescription: "Password for the server of the source. Terraform keeps it in its state. To avoid that, use the " +
 			"provider's `registry` block.",
 	},
 	"repository_ca_file": schema.StringAttribute{
-		Optional: true, MarkdownDescription: "Path of a PEM file with the CA certificates for the server of the source.",
+		Optional:            true,
+		MarkdownDescription: "Path of a PEM file with the CA certificates for the server of the source.",
 	},
 	"repository_cert_file": schema.StringAttribute{
-		Optional: true, MarkdownDescription: "Path of a PEM file with a client certificate for the server of the source.",
+		Optional:            true,
+		MarkdownDescription: "Path of a PEM file with a client certificate for the server of the source.",
 	},
 	"repository_key_file": schema.StringAttribute{
-		Optional: true, MarkdownDescription: "Path of a PEM file with the key of the client certificate.",
+		Optional:            true,
+		MarkdownDescription: "Path of a PEM file with the key of the client certificate.",
 	},
 	"pass_credentials": schema.BoolAttribute{
 		Optional: true,
@@ -55,8 +59,9 @@ var credentialAttributes = map[string]schema.Attribute{
 			"index of a Helm repository names. Default: `false`.",
 	},
 	"accept_chart_digests": schema.SetAttribute{
-		Optional: true, ElementType: types.StringType,
-		Validators: []validator.Set{setvalidator.ValueStringsAre(validate.Digest())},
+		Optional:    true,
+		ElementType: types.StringType,
+		Validators:  []validator.Set{setvalidator.ValueStringsAre(validate.Digest())},
 		MarkdownDescription: "Digests of chart archives to accept even if the index of their Helm repository lists a different digest. " +
 			"This also applies to dependencies. The error about such an archive gives the value to set.",
 	},
@@ -83,13 +88,17 @@ func (m credentialsModel) credentials(diags *diag.Diagnostics) ownAccess {
 		}
 		return string(content)
 	}
-	return ownAccess{acceptedDigests: texts(m.AcceptChartDigests), Registry: source.Registry{
-		Username: m.RepositoryUsername.ValueString(), Password: m.RepositoryPassword.ValueString(),
-		PassCredentials:   m.PassCredentials.ValueBool(),
-		CACertificate:     read("repository_ca_file", "ca_certificate", m.RepositoryCAFile),
-		ClientCertificate: read("repository_cert_file", "client_certificate", m.RepositoryCertFile),
-		ClientKey:         read("repository_key_file", "client_key", m.RepositoryKeyFile),
-	}}
+	return ownAccess{
+		acceptedDigests: texts(m.AcceptChartDigests),
+		Registry: source.Registry{
+			Username:          m.RepositoryUsername.ValueString(),
+			Password:          m.RepositoryPassword.ValueString(),
+			PassCredentials:   m.PassCredentials.ValueBool(),
+			CACertificate:     read("repository_ca_file", "ca_certificate", m.RepositoryCAFile),
+			ClientCertificate: read("repository_cert_file", "client_certificate", m.RepositoryCertFile),
+			ClientKey:         read("repository_key_file", "client_key", m.RepositoryKeyFile),
+		},
+	}
 }
 
 // withCredentials returns the registries with the credentials of a resource for the addresses of its

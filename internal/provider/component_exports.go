@@ -28,7 +28,8 @@ func exportAttributes() map[string]schema.Attribute {
 				"resource](../guides/several-components.md#pass-a-value-from-the-cluster-to-another-resource).",
 			NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 				"object": schema.StringAttribute{
-					Required: true, MarkdownDescription: "Key of the object in `objects`, such as `Service/shop/db`. Secrets are not allowed.",
+					Required:            true,
+					MarkdownDescription: "Key of the object in `objects`, such as `Service/shop/db`. Secrets are not allowed.",
 				},
 				"field": schema.StringAttribute{Required: true, MarkdownDescription: "JSON pointer to the field, such as `/spec/clusterIP`."},
 			}},

@@ -27,7 +27,8 @@ type identityModel struct {
 func identitySchema(what string) identityschema.Schema {
 	return identityschema.Schema{Attributes: map[string]identityschema.Attribute{
 		"cluster": identityschema.StringAttribute{
-			OptionalForImport: true, Description: "Name of the provider's cluster block. It is null for the main cluster.",
+			OptionalForImport: true,
+			Description:       "Name of the provider's cluster block. It is null for the main cluster.",
 		},
 		"namespace": identityschema.StringAttribute{RequiredForImport: true, Description: "Namespace of the " + what + "'s record."},
 		"name":      identityschema.StringAttribute{RequiredForImport: true, Description: "Name of the " + what + "."},
@@ -61,10 +62,13 @@ func (m identityModel) id() component.Identity {
 // name an existing component.
 func componentReference() (cluster, namespace, name schema.StringAttribute) {
 	namespace = schema.StringAttribute{
-		Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component.",
+		Required:            true,
+		Validators:          []validator.String{validate.DNSLabel()},
+		MarkdownDescription: "Namespace of the component.",
 	}
 	name = schema.StringAttribute{
-		Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
+		Required:            true,
+		Validators:          []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
 		MarkdownDescription: "Name of the component.",
 	}
 	return clusterReference(), namespace, name
@@ -73,7 +77,8 @@ func componentReference() (cluster, namespace, name schema.StringAttribute) {
 // clusterReference returns the attribute that selects the cluster of existing components.
 func clusterReference() schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{validate.ClusterName()},
+		Optional:            true,
+		Validators:          []validator.String{validate.ClusterName()},
 		MarkdownDescription: "Name of the provider's `cluster` block. Default: the main cluster.",
 	}
 }

@@ -40,9 +40,10 @@ func setAttributes() map[string]schema.Attribute {
 				"`\"nodeSelector.kubernetes\\\\.io/os\"`.",
 		}
 		return schema.ListNestedAttribute{
-			Optional: true, MarkdownDescription: description,
-			NestedObject: schema.NestedAttributeObject{Attributes: attributes, Validators: checks},
-			Validators:   []validator.List{listvalidator.NoNullValues()},
+			Optional:            true,
+			MarkdownDescription: description,
+			NestedObject:        schema.NestedAttributeObject{Attributes: attributes, Validators: checks},
+			Validators:          []validator.List{listvalidator.NoNullValues()},
 		}
 	}
 	return map[string]schema.Attribute{
@@ -51,7 +52,9 @@ func setAttributes() map[string]schema.Attribute {
 		}, warnOfDroppedBackslashes()),
 		component.SetListInput: entries("Lists of values, as in `helm_release`. They override `set`.", map[string]schema.Attribute{
 			"value": schema.ListAttribute{
-				Required: true, ElementType: types.StringType, MarkdownDescription: "Items of the list. Each is read like a value of `set`.",
+				Required:            true,
+				ElementType:         types.StringType,
+				MarkdownDescription: "Items of the list. Each is read like a value of `set`.",
 			},
 		}, warnOfDroppedBackslashes()),
 		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. "+

@@ -98,11 +98,16 @@ func filesSource(files types.Map) (source.Source, []string) {
 
 func (m helmChartModel) given(string) givenSource {
 	given := givenSource{
-		files: source.HelmChart{Path: m.Path.ValueString()}, dependencyUpdate: m.DependencyUpdate.ValueBool(), skipCRDs: m.SkipCRDs.ValueBool(),
+		files:            source.HelmChart{Path: m.Path.ValueString()},
+		dependencyUpdate: m.DependencyUpdate.ValueBool(),
+		skipCRDs:         m.SkipCRDs.ValueBool(),
 	}
 	if m.Path.ValueString() == "" {
 		given.files = source.ChartReference{
-			Repository: m.Repository.ValueString(), Name: m.Name.ValueString(), Version: m.Version.ValueString(), Verify: verifyOf(m.Verify),
+			Repository: m.Repository.ValueString(),
+			Name:       m.Name.ValueString(),
+			Version:    m.Version.ValueString(),
+			Verify:     verifyOf(m.Verify),
 		}.Source()
 	}
 	return given
@@ -110,16 +115,22 @@ func (m helmChartModel) given(string) givenSource {
 
 func (m httpModel) given(string) givenSource {
 	return givenSource{files: source.HTTP{
-		URL: m.URL.ValueString(), Digest: m.Digest.ValueString(), Headers: values.Texts(m.Headers),
-		DigestHeader: m.DigestHeader.ValueString(), RevisionHeader: m.RevisionHeader.ValueString(),
+		URL:            m.URL.ValueString(),
+		Digest:         m.Digest.ValueString(),
+		Headers:        values.Texts(m.Headers),
+		DigestHeader:   m.DigestHeader.ValueString(),
+		RevisionHeader: m.RevisionHeader.ValueString(),
 	}}
 }
 
 func (m ociModel) given(string) givenSource {
 	return givenSource{files: source.OCI{
-		URL: m.URL.ValueString(), Digest: m.Digest.ValueString(), Tag: m.Tag.ValueString(),
+		URL:       m.URL.ValueString(),
+		Digest:    m.Digest.ValueString(),
+		Tag:       m.Tag.ValueString(),
 		Version:   m.Version.ValueString(),
-		MediaType: m.MediaType.ValueString(), Verify: verifyOf(m.Verify),
+		MediaType: m.MediaType.ValueString(),
+		Verify:    verifyOf(m.Verify),
 	}}
 }
 
@@ -134,26 +145,36 @@ func verifyOf(object types.Object) source.Verify {
 
 func (m gitModel) given(string) givenSource {
 	return givenSource{files: source.Git{
-		URL: m.URL.ValueString(), Branch: m.Branch.ValueString(), Tag: m.Tag.ValueString(),
-		Commit: m.Commit.ValueString(), Version: m.Version.ValueString(), Submodules: m.Submodules.ValueBool(),
+		URL:        m.URL.ValueString(),
+		Branch:     m.Branch.ValueString(),
+		Tag:        m.Tag.ValueString(),
+		Commit:     m.Commit.ValueString(),
+		Version:    m.Version.ValueString(),
+		Submodules: m.Submodules.ValueBool(),
 	}}
 }
 
 func (m blueprintSourceModel) given(namespace string) givenSource {
 	return givenSource{blueprint: &component.BlueprintRef{
-		Namespace: values.StringOr(m.Namespace, namespace), Name: m.Name.ValueString(), Digest: m.Digest.ValueString(),
+		Namespace: values.StringOr(m.Namespace, namespace),
+		Name:      m.Name.ValueString(),
+		Digest:    m.Digest.ValueString(),
 	}}
 }
 
 func (m bucketModel) given(string) givenSource {
 	return givenSource{files: source.Bucket{
-		Endpoint: m.Endpoint.ValueString(), Name: m.Bucket.ValueString(), Prefix: m.Prefix.ValueString(),
-		Region: m.Region.ValueString(),
+		Endpoint: m.Endpoint.ValueString(),
+		Name:     m.Bucket.ValueString(),
+		Prefix:   m.Prefix.ValueString(),
+		Region:   m.Region.ValueString(),
 	}}
 }
 
 func (m fluxSourceModel) given(namespace string) givenSource {
 	return givenSource{files: inputs.FluxSource{
-		Kind: m.Kind.ValueString(), Namespace: values.StringOr(m.Namespace, namespace), Name: m.Name.ValueString(),
+		Kind:      m.Kind.ValueString(),
+		Namespace: values.StringOr(m.Namespace, namespace),
+		Name:      m.Name.ValueString(),
 	}}
 }

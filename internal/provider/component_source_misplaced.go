@@ -57,8 +57,10 @@ func withMisplacedKeys(kinds map[string]schema.Attribute) map[string]schema.Attr
 	declare := func(kind string, attributes map[string]schema.Attribute) {
 		for name, key := range misplacedKeys(kind) {
 			attributes[name] = schema.DynamicAttribute{
-				Optional: true, MarkdownDescription: "Has no effect. " + key.advice,
-				Validators: []validator.Dynamic{key}, PlanModifiers: []planmodifier.Dynamic{key},
+				Optional:            true,
+				MarkdownDescription: "Has no effect. " + key.advice,
+				Validators:          []validator.Dynamic{key},
+				PlanModifiers:       []planmodifier.Dynamic{key},
 			}
 		}
 	}

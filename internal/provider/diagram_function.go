@@ -32,7 +32,8 @@ func (diagramFunction) Definition(_ context.Context, _ function.DefinitionReques
 			"objects of the same kind are drawn as one. Waves are recognised by annotations under `terraform-provider-component/` and " +
 			"`component-operator.cs.sap.com/`.",
 		Parameters: []function.Parameter{function.MapParameter{
-			Name: "objects", ElementType: types.StringType,
+			Name:        "objects",
+			ElementType: types.StringType,
 			MarkdownDescription: "The `objects` attribute of a `component`. Terraform hides it in plans, so write " +
 				"`nonsensitive(component.NAME.objects)` to output the diagram.",
 		}},

@@ -25,8 +25,9 @@ func listSchema(what string) schema.Schema {
 		MarkdownDescription: "Lists the " + what + " of the cluster.",
 		Attributes: map[string]schema.Attribute{
 			"cluster": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Name of a `cluster` block of the provider. Default: the main cluster.",
-				Validators: []validator.String{validate.ClusterName()},
+				Optional:            true,
+				MarkdownDescription: "Name of a `cluster` block of the provider. Default: the main cluster.",
+				Validators:          []validator.String{validate.ClusterName()},
 			},
 			"namespace": schema.StringAttribute{
 				Optional:            true,

@@ -28,7 +28,8 @@ func (mergeFunction) Definition(_ context.Context, _ function.DefinitionRequest,
 		MarkdownDescription: "Merges values like Helm merges several `--values` files. Later values override earlier ones. Maps are " +
 			"merged key by key, and all other values are replaced. Terraform's own `merge` replaces whole maps.",
 		VariadicParameter: function.DynamicParameter{
-			Name: "values", MarkdownDescription: "Values to merge: objects, YAML strings such as `file(\"values.yaml\")`, or lists of them.",
+			Name:                "values",
+			MarkdownDescription: "Values to merge: objects, YAML strings such as `file(\"values.yaml\")`, or lists of them.",
 		},
 		Return: function.DynamicReturn{},
 	}

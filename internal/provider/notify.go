@@ -88,8 +88,10 @@ func eventOf(id component.Identity, end outcome) fluxEvent {
 	now := time.Now().UTC()
 	event := fluxEvent{
 		InvolvedObject: involvedObject{APIVersion: eventGroup + "/v1", Kind: "Component", Namespace: id.Namespace, Name: id.Name},
-		Severity:       "info", Timestamp: now, Reason: end.operation.succeeded,
-		Message: "component " + id.String() + ": " + end.summary,
+		Severity:       "info",
+		Timestamp:      now,
+		Reason:         end.operation.succeeded,
+		Message:        "component " + id.String() + ": " + end.summary,
 		// Without a token, Flux drops events that repeat another one of the last minutes.
 		Metadata:            map[string]string{eventGroup + "/token": now.Format(time.RFC3339Nano)},
 		ReportingController: "terraform-provider-component",

@@ -50,16 +50,19 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 		Attributes: map[string]schema.Attribute{
 			"cluster": clusterReference(),
 			"namespace": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Namespace of the components. Default: all namespaces.",
-				Validators: []validator.String{validate.DNSLabel()},
+				Optional:            true,
+				MarkdownDescription: "Namespace of the components. Default: all namespaces.",
+				Validators:          []validator.String{validate.DNSLabel()},
 			},
 			"grace_period": gracePeriod(),
 
 			"ready": schema.BoolAttribute{
-				Computed: true, MarkdownDescription: "Whether all components are ready. `false` if there is no component.",
+				Computed:            true,
+				MarkdownDescription: "Whether all components are ready. `false` if there is no component.",
 			},
 			"health": schema.StringAttribute{
-				Computed: true, MarkdownDescription: "The worst health of all components. Null if there is no component.",
+				Computed:            true,
+				MarkdownDescription: "The worst health of all components. Null if there is no component.",
 			},
 			"message": schema.StringAttribute{
 				Computed: true,
@@ -67,7 +70,8 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 					"are ready.",
 			},
 			"components": schema.MapAttribute{
-				Computed: true, ElementType: types.StringType,
+				Computed:            true,
+				ElementType:         types.StringType,
 				MarkdownDescription: "The health of each component, by `namespace/name`: " + healthWords() + ". See " + healthLink + ".",
 			},
 		},
@@ -135,7 +139,8 @@ func healthWords() string {
 // gracePeriod returns the attribute grace_period of data sources.
 func gracePeriod() schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{validate.PositiveDuration()},
+		Optional:   true,
+		Validators: []validator.String{validate.PositiveDuration()},
 		MarkdownDescription: "How long an object that was ready still counts as ready after it became unready, such as `5m`. Default: " +
 			"not at all.",
 	}

@@ -71,8 +71,12 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 		resp.Deferred = &provider.Deferred{Reason: provider.DeferredReasonProviderConfigUnknown}
 	}
 	shared := &providerData{
-		settings: have, replacements: replacements.NewTracker(), shutdown: p.shutdown, hints: hint.Open(cacheDir("hints")),
-		sources: newSourceCache(), secrets: p.secrets,
+		settings:     have,
+		replacements: replacements.NewTracker(),
+		shutdown:     p.shutdown,
+		hints:        hint.Open(cacheDir("hints")),
+		sources:      newSourceCache(),
+		secrets:      p.secrets,
 	}
 	// If everything is destroyed, no object can move to another component.
 	shared.destroying = hint.IsDestroying()

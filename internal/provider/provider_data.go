@@ -185,27 +185,33 @@ func (c *providerData) addUnknown(diags *diag.Diagnostics, cluster, impossible s
 
 // options returns the options for the engine of a cluster.
 func (c *providerData) options(cluster string) engine.Options {
-	options := engine.Options{Moves: c.moves, Hints: c.hints, CacheDir: cacheDir(""), Sources: c.sources, Settings: session.Options{
-		ClusterName:            cluster,
-		Secrets:                c.secrets,
-		Progress:               c.log,
-		Terminal:               c.terminal,
-		AnnotationPrefix:       c.settings.AnnotationPrefix,
-		FieldManager:           c.settings.FieldManager,
-		ReclaimedFieldManagers: c.settings.ReclaimedFieldManagers,
-		AdoptedFieldManagers:   c.settings.AdoptedFieldManagers,
-		IgnoreAnnotations:      c.settings.IgnoreAnnotations,
-		IgnoreLabels:           c.settings.IgnoreLabels,
-		Readiness:              c.settings.Readiness,
-		SkipChecks:             c.settings.SkipChecks,
-		ClusterID:              c.settings.ClusterID,
-		AllowClusterChange:     c.settings.AllowClusterChange,
-		AgeKeys:                c.settings.AgeKeys,
-		PGPKeys:                c.settings.PGPKeys,
-		Workers:                c.settings.MaxConcurrentRequests,
-		Version:                c.settings.Version,
-		CheckShortcuts:         os.Getenv(session.CheckShortcutsVariable) != "",
-	}}
+	options := engine.Options{
+		Moves:    c.moves,
+		Hints:    c.hints,
+		CacheDir: cacheDir(""),
+		Sources:  c.sources,
+		Settings: session.Options{
+			ClusterName:            cluster,
+			Secrets:                c.secrets,
+			Progress:               c.log,
+			Terminal:               c.terminal,
+			AnnotationPrefix:       c.settings.AnnotationPrefix,
+			FieldManager:           c.settings.FieldManager,
+			ReclaimedFieldManagers: c.settings.ReclaimedFieldManagers,
+			AdoptedFieldManagers:   c.settings.AdoptedFieldManagers,
+			IgnoreAnnotations:      c.settings.IgnoreAnnotations,
+			IgnoreLabels:           c.settings.IgnoreLabels,
+			Readiness:              c.settings.Readiness,
+			SkipChecks:             c.settings.SkipChecks,
+			ClusterID:              c.settings.ClusterID,
+			AllowClusterChange:     c.settings.AllowClusterChange,
+			AgeKeys:                c.settings.AgeKeys,
+			PGPKeys:                c.settings.PGPKeys,
+			Workers:                c.settings.MaxConcurrentRequests,
+			Version:                c.settings.Version,
+			CheckShortcuts:         os.Getenv(session.CheckShortcutsVariable) != "",
+		},
+	}
 	options.SavedPlan = hint.IsApplyingSavedPlan()
 	if cluster != "" {
 		options.Settings.ClusterID = c.settings.Clusters[cluster].ID

@@ -99,8 +99,9 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 // componentOf returns a resource with the inputs of a data source.
 func componentOf(model renderModel) componentModel {
 	return componentModel{
-		renderModel:  model,
-		Dependencies: types.SetNull(types.StringType), AdditionalManagedTypes: types.SetNull(types.StringType),
+		renderModel:            model,
+		Dependencies:           types.SetNull(types.StringType),
+		AdditionalManagedTypes: types.SetNull(types.StringType),
 	}
 }
 

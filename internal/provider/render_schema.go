@@ -22,10 +22,12 @@ func renderSchema() schema.Schema {
 	}
 	maps.Copy(attributes, map[string]schema.Attribute{
 		"id": schema.StringAttribute{
-			Computed: true, MarkdownDescription: "Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`.",
+			Computed:            true,
+			MarkdownDescription: "Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`.",
 		},
 		"objects": schema.MapAttribute{
-			Computed: true, ElementType: types.StringType,
+			Computed:    true,
+			ElementType: types.StringType,
 			MarkdownDescription: "Rendered objects, as JSON. The keys have the form `Kind.group/namespace/name`. " +
 				"Secret values are masked, and large values are shortened.",
 		},
@@ -33,7 +35,9 @@ func renderSchema() schema.Schema {
 		"app_version": schema.StringAttribute{Computed: true, MarkdownDescription: appVersionDescription},
 		"chart_notes": schema.StringAttribute{Computed: true, MarkdownDescription: chartNotesDescription},
 		"notes": schema.ListAttribute{
-			Computed: true, ElementType: types.StringType, MarkdownDescription: "Notes about the source, for example that a chart is deprecated.",
+			Computed:            true,
+			ElementType:         types.StringType,
+			MarkdownDescription: "Notes about the source, for example that a chart is deprecated.",
 		},
 	})
 	return schema.Schema{

@@ -35,7 +35,9 @@ func (a *restartAction) Schema(_ context.Context, _ action.SchemaRequest, resp *
 	resp.Schema = actionSchema("Restarts the Deployments, StatefulSets and DaemonSets of a component, and waits until it is ready.", map[string]schema.Attribute{
 		"service_account_name": accountOfAction(),
 		"objects": schema.ListAttribute{
-			Optional: true, ElementType: types.StringType, Validators: []validator.List{listvalidator.SizeAtLeast(1), listvalidator.NoNullValues()},
+			Optional:            true,
+			ElementType:         types.StringType,
+			Validators:          []validator.List{listvalidator.SizeAtLeast(1), listvalidator.NoNullValues()},
 			MarkdownDescription: "Patterns for the IDs of the workloads, such as `Deployment.apps/*/web`. Default: all.",
 		},
 	})

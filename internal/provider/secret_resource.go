@@ -50,7 +50,9 @@ func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, re
 			"secret":    schema.StringAttribute{Required: true, MarkdownDescription: "Name of the Secret, or its ID `Secret/namespace/name`."},
 			"key":       schema.StringAttribute{Required: true, MarkdownDescription: "Key in the data of the Secret."},
 			"value": schema.StringAttribute{
-				Computed: true, Sensitive: true, MarkdownDescription: "The decoded value, as the cluster has it now.",
+				Computed:            true,
+				Sensitive:           true,
+				MarkdownDescription: "The decoded value, as the cluster has it now.",
 			},
 		},
 	}

@@ -73,8 +73,13 @@ func (r *Redactor) WithoutWordsOf(ids []string) *Redactor {
 		return r
 	}
 	other := &Redactor{
-		known: maps.Clone(r.known), fresh: slices.Sorted(maps.Keys(r.known)), public: maps.Clone(r.public), guessed: maps.Clone(r.guessed),
-		dismissed: maps.Clone(r.dismissed), names: maps.Clone(r.names), forms: map[[shortest]byte][]form{},
+		known:     maps.Clone(r.known),
+		fresh:     slices.Sorted(maps.Keys(r.known)),
+		public:    maps.Clone(r.public),
+		guessed:   maps.Clone(r.guessed),
+		dismissed: maps.Clone(r.dismissed),
+		names:     maps.Clone(r.names),
+		forms:     map[[shortest]byte][]form{},
 	}
 	other.AllowWordsOf(ids)
 	return other

@@ -53,9 +53,15 @@ func hasSecretPart(text string, secrets []any) bool {
 // change returns what happens to the objects, and which of their values are not printed.
 func (r resourceChange) change(before, after attributes, privacy diff.Privacy) overview.Change {
 	c := overview.Change{
-		Namespace: after.Namespace, From: before.version(), To: after.version(), Before: before.Objects, After: after.Objects,
-		Unknown: map[string]bool{}, Entries: map[string]string{},
-		Counts: after.Summary, CreatesNamespaces: !strings.EqualFold(after.MissingNamespaces, "DoNotCreate"),
+		Namespace:         after.Namespace,
+		From:              before.version(),
+		To:                after.version(),
+		Before:            before.Objects,
+		After:             after.Objects,
+		Unknown:           map[string]bool{},
+		Entries:           map[string]string{},
+		Counts:            after.Summary,
+		CreatesNamespaces: !strings.EqualFold(after.MissingNamespaces, "DoNotCreate"),
 	}
 	for id, entry := range after.Changes {
 		if entry != before.Changes[id] {

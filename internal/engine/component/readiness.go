@@ -27,7 +27,9 @@ func (r Readiness) For(kind schema.GroupKind) status.ProviderRules {
 		return ok && pattern.Matches(kind)
 	}
 	return status.ProviderRules{
-		ReadyWhen: combined(r.ReadyWhen, "&&", matches), FailedWhen: combined(r.FailedWhen, "||", matches), KstatusOnly: r.KstatusOnly,
+		ReadyWhen:   combined(r.ReadyWhen, "&&", matches),
+		FailedWhen:  combined(r.FailedWhen, "||", matches),
+		KstatusOnly: r.KstatusOnly,
 	}
 }
 

@@ -114,13 +114,20 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 		return false, nil
 	}
 	if !hook.IsTest(live) || owner.Hash != "" && !ours {
-		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run",
+		return false, &fault.ObjectError{
+			ID:     want.ID,
+			Title:  "Test cannot run",
 			Err:    errors.New("the object already exists, and was not created by an earlier test: " + owner.Describe()),
-			Advice: "Delete the object, or rename the test."}
+			Advice: "Delete the object, or rename the test.",
+		}
 	}
 	if want.IsTask() && status.Of(live, status.Hints{RunsOnce: true}).State == status.InProgress && !r.hasCreated(live) {
-		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run", Err: errors.New("another test with this name is still running"),
-			Advice: "Wait until it finishes, or delete the object."}
+		return false, &fault.ObjectError{
+			ID:     want.ID,
+			Title:  "Test cannot run",
+			Err:    errors.New("another test with this name is still running"),
+			Advice: "Wait until it finishes, or delete the object.",
+		}
 	}
 	r.Say(want.ID.String() + ": replacing the object of an earlier test")
 	if err := s.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, live.GetUID()); err != nil && !cluster.IsGone(err) {
@@ -130,7 +137,9 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 	defer cancel()
 	if err := s.Cluster.AwaitGone(ctx, want.Type, want.ID.Namespace, want.ID.Name, live.GetUID()); err != nil {
 		return false, &fault.ObjectError{
-			ID: want.ID, Title: "Test cannot run", Err: errors.New("the object of an earlier test is still being deleted"),
+			ID:    want.ID,
+			Title: "Test cannot run",
+			Err:   errors.New("the object of an earlier test is still being deleted"),
 		}
 	}
 	return true, nil
@@ -151,7 +160,10 @@ func (r *testRun) create(ctx context.Context, want *component.Want) error {
 		if found, err := store.Load(ctx); err == nil && found != nil {
 			ref := store.Reference()
 			want.Object.SetOwnerReferences(append(want.Object.GetOwnerReferences(), metav1.OwnerReference{
-				APIVersion: ref.APIVersion, Kind: ref.Kind, Name: ref.Name, UID: ref.UID,
+				APIVersion: ref.APIVersion,
+				Kind:       ref.Kind,
+				Name:       ref.Name,
+				UID:        ref.UID,
 			}))
 		}
 	}
@@ -198,8 +210,11 @@ func (r *testRun) await(ctx context.Context, test *component.Want) error {
 		return err
 	}
 	return withLogAdvice(&fault.NotReadyError{
-		Component: r.Record.Identity(r.Access).String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: hook.Test,
-		Lines: r.parts.RedactLines(wait.Explain(ctx, r.Access, []*wait.Target{target}, diagnosis.Surroundings{}).Lines),
+		Component: r.Record.Identity(r.Access).String(),
+		Waited:    r.budget.Elapsed(),
+		Failed:    target.HasFailed(),
+		Hooks:     hook.Test,
+		Lines:     r.parts.RedactLines(wait.Explain(ctx, r.Access, []*wait.Target{target}, diagnosis.Surroundings{}).Lines),
 	}, r.Access.HidesLogs())
 }
 

@@ -18,7 +18,8 @@ func skipChecksOption() schema.Attribute {
 		names = append(names, string(check))
 	}
 	return schema.SetAttribute{
-		Optional: true, ElementType: types.StringType,
+		Optional:    true,
+		ElementType: types.StringType,
 		MarkdownDescription: "Checks to skip during a plan. These checks only produce warnings. `stored_objects`: objects that a " +
 			"changed CRD makes invalid or prunes. `unused_values`: values that have no effect. `pod_start`: pods that will not " +
 			"start. `estimate`: the expected changes of a component with unknown inputs. `gitops`: objects that Flux or Argo CD can " +

@@ -44,8 +44,9 @@ func clustersSchema() schema.ListNestedBlock {
 		Validators:          []validator.String{validate.ClusterName()},
 	}
 	attributes["cluster_id"] = schema.StringAttribute{
-		Optional: true, MarkdownDescription: "Identity of this cluster, like `cluster_id` of the provider for the main cluster.",
-		Validators: []validator.String{clusterIDText()},
+		Optional:            true,
+		MarkdownDescription: "Identity of this cluster, like `cluster_id` of the provider for the main cluster.",
+		Validators:          []validator.String{clusterIDText()},
 	}
 	return schema.ListNestedBlock{
 		MarkdownDescription: "Additional cluster, with the options of `kubernetes`. Components and blueprints select it with `cluster`, " +
@@ -64,16 +65,19 @@ func kubeconfigSecretSchema() schema.SingleNestedBlock {
 			"The kubeconfig cannot run programs or refer to files. You cannot combine this block with other options of the connection.",
 		Attributes: map[string]schema.Attribute{
 			"namespace": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Namespace of the Secret. It is required.",
-				Validators: []validator.String{validate.DNSLabel()},
+				Optional:            true,
+				MarkdownDescription: "Namespace of the Secret. It is required.",
+				Validators:          []validator.String{validate.DNSLabel()},
 			},
 			"name": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Name of the Secret. It is required.",
-				Validators: []validator.String{validate.DNSSubdomain(253)},
+				Optional:            true,
+				MarkdownDescription: "Name of the Secret. It is required.",
+				Validators:          []validator.String{validate.DNSSubdomain(253)},
 			},
 			"key": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Key of the entry with the kubeconfig. Default: " + wording.Code(kubeconfigKey) + ".",
-				Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+				Optional:            true,
+				MarkdownDescription: "Key of the entry with the kubeconfig. Default: " + wording.Code(kubeconfigKey) + ".",
+				Validators:          []validator.String{stringvalidator.LengthAtLeast(1)},
 			},
 		},
 	}
@@ -123,15 +127,20 @@ func (b clusterBlock) settings(ctx context.Context) Cluster {
 	secret, _ := b.option("kube_config_secret").(types.Object)
 	if secret.IsNull() {
 		if have.ConfigError == nil && have.Config.IsEmpty() {
-			have.ConfigError = &cluster.OptionError{Options: []string{"name"}, Text: fmt.Sprintf("the cluster %q has no connection: "+
-				"set config_path, config_paths, config_raw, in_cluster, host or a kube_config_secret block", b.name())}
+			have.ConfigError = &cluster.OptionError{
+				Options: []string{"name"},
+				Text: fmt.Sprintf("the cluster %q has no connection: "+
+					"set config_path, config_paths, config_raw, in_cluster, host or a kube_config_secret block", b.name()),
+			}
 		}
 		return have
 	}
 	model := values.ObjectAs[kubeconfigSecretModel](secret)
 	have.Secret = &component.Reference{
-		Kind: "Secret", Namespace: model.Namespace.ValueString(), Name: model.Name.ValueString(),
-		Key: values.StringOr(model.Key, kubeconfigKey),
+		Kind:      "Secret",
+		Namespace: model.Namespace.ValueString(),
+		Name:      model.Name.ValueString(),
+		Key:       values.StringOr(model.Key, kubeconfigKey),
 	}
 	have.ConfigError = errors.Join(have.ConfigError, b.checkSecret(have))
 	return have

@@ -83,7 +83,9 @@ type keysModel struct {
 func keysBlock() schema.Block {
 	keys := func(what string) schema.ListAttribute {
 		return schema.ListAttribute{
-			Optional: true, Sensitive: true, ElementType: types.StringType,
+			Optional:            true,
+			Sensitive:           true,
+			ElementType:         types.StringType,
 			MarkdownDescription: what,
 			Validators:          []validator.List{listvalidator.NoNullValues()},
 		}
@@ -148,7 +150,8 @@ func Schema() schema.Schema {
 			"ready_when":         conditionsByKind("ready_when", "are ready"),
 			"failed_when":        conditionsByKind("failed_when", "have failed"),
 			"events_address": schema.StringAttribute{
-				Optional: true, Sensitive: true,
+				Optional:  true,
+				Sensitive: true,
 				MarkdownDescription: "URL for events in the format of Flux, such as the address of a notification controller or a " +
 					"webhook. The provider sends an event when a component was applied, has failed, or was deleted. A problem with this " +
 					"URL never fails an apply.",
@@ -287,7 +290,8 @@ func (m providerModel) unknown(ctx context.Context) []string {
 // ignoredKeys returns an option that selects annotations or labels.
 func ignoredKeys(what string) schema.ListAttribute {
 	return schema.ListAttribute{
-		Optional: true, ElementType: types.StringType,
+		Optional:    true,
+		ElementType: types.StringType,
 		MarkdownDescription: "Regular expressions for the keys of " + what + " that other tools set on objects, such as a cloud " +
 			"provider or a service mesh. The provider sets them only when it creates an object, if the manifest contains them. " +
 			"After that, it neither changes them nor shows them as drift. An expression matches anywhere in the key, unless it " +

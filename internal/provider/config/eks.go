@@ -23,7 +23,9 @@ type eksModel struct {
 func eksSchema() schema.SingleNestedBlock {
 	text := func(description string) schema.StringAttribute {
 		return schema.StringAttribute{
-			Optional: true, MarkdownDescription: description, Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+			Optional:            true,
+			MarkdownDescription: description,
+			Validators:          []validator.String{stringvalidator.LengthAtLeast(1)},
 		}
 	}
 	return schema.SingleNestedBlock{
@@ -46,7 +48,9 @@ func (b kubernetesBlock) eks() *cluster.EKS {
 	}
 	model := values.ObjectAs[eksModel](block)
 	return &cluster.EKS{
-		ClusterName: model.ClusterName.ValueString(), Region: model.Region.ValueString(), RoleARN: model.RoleARN.ValueString(),
-		Profile: model.Profile.ValueString(),
+		ClusterName: model.ClusterName.ValueString(),
+		Region:      model.Region.ValueString(),
+		RoleARN:     model.RoleARN.ValueString(),
+		Profile:     model.Profile.ValueString(),
 	}
 }

@@ -29,7 +29,8 @@ func readinessRulesOption() schema.Attribute {
 // conditionsByKind returns an option with conditions for all components.
 func conditionsByKind(name, meaning string) schema.Attribute {
 	return schema.MapAttribute{
-		Optional: true, ElementType: types.StringType,
+		Optional:    true,
+		ElementType: types.StringType,
 		MarkdownDescription: "Conditions in CEL that say when objects " + meaning + ", for all components. The keys have the form " +
 			"`Kind.group`. The kind can be `*`, and the group can be `*` or `*.suffix`. An annotation, or `" + name + "` of a component, " +
 			"takes precedence.",
@@ -40,7 +41,8 @@ func conditionsByKind(name, meaning string) schema.Attribute {
 // readiness reads the options about the readiness of objects.
 func (m providerModel) readiness() component.Readiness {
 	return component.Readiness{
-		ReadyWhen: values.TextsIfAllKnown(m.ReadyWhen), FailedWhen: values.TextsIfAllKnown(m.FailedWhen),
+		ReadyWhen:   values.TextsIfAllKnown(m.ReadyWhen),
+		FailedWhen:  values.TextsIfAllKnown(m.FailedWhen),
 		KstatusOnly: m.ReadinessRules.ValueString() == rulesOfKstatus,
 	}
 }

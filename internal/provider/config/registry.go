@@ -39,8 +39,10 @@ type registryModel struct {
 func registriesSchema() schema.ListNestedBlock {
 	text := func(description string, sensitive bool, validators ...validator.String) schema.StringAttribute {
 		return schema.StringAttribute{
-			Optional: true, Sensitive: sensitive, MarkdownDescription: description,
-			Validators: append(validators, stringvalidator.LengthAtLeast(1)),
+			Optional:            true,
+			Sensitive:           sensitive,
+			MarkdownDescription: description,
+			Validators:          append(validators, stringvalidator.LengthAtLeast(1)),
 		}
 	}
 	beside := func(names ...string) validator.String {
@@ -56,7 +58,8 @@ func registriesSchema() schema.ListNestedBlock {
 			"AWS and Google Cloud](" + guides + "sources.md#credentials).",
 		NestedObject: schema.NestedBlockObject{Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
-				Required: true, MarkdownDescription: "Beginning of the source URLs, such as `https://charts.example.com/team`, " +
+				Required: true,
+				MarkdownDescription: "Beginning of the source URLs, such as `https://charts.example.com/team`, " +
 					"`oci://registry.example.com`, `s3://charts` or `ssh://git.example.com`. It matches whole folders only. " +
 					"`ssh://git.example.com` also matches `git@git.example.com:PATH`.",
 				Validators: []validator.String{
@@ -79,10 +82,12 @@ func registriesSchema() schema.ListNestedBlock {
 				"refuses a server with another key.", false,
 				beside("ssh_private_key")),
 			"insecure": schema.BoolAttribute{
-				Optional: true, MarkdownDescription: "If `true`, the provider accepts any certificate of the server. Default: `false`.",
+				Optional:            true,
+				MarkdownDescription: "If `true`, the provider accepts any certificate of the server. Default: `false`.",
 			},
 			"plain_http": schema.BoolAttribute{
-				Optional: true, MarkdownDescription: "If `true`, the provider connects to an OCI registry without TLS. Default: `false`.",
+				Optional:            true,
+				MarkdownDescription: "If `true`, the provider connects to an OCI registry without TLS. Default: `false`.",
 			},
 			"pass_credentials": schema.BoolAttribute{
 				Optional: true,
@@ -95,7 +100,9 @@ func registriesSchema() schema.ListNestedBlock {
 					"not set `verify`. Enable it if you rely on signatures, because Terraform ignores a misspelt `verify`. Default: `false`.",
 			},
 			"headers": schema.MapAttribute{
-				Optional: true, Sensitive: true, ElementType: types.StringType,
+				Optional:    true,
+				Sensitive:   true,
+				ElementType: types.StringType,
 				MarkdownDescription: "Headers for all requests to the server, such as `{ PRIVATE-TOKEN = var.token }`. No other server " +
 					"gets them, even after a redirect.",
 			},

@@ -98,9 +98,12 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // Handler serves the repositories in a folder.
 func Handler(folder string) http.Handler {
 	return &cgi.Handler{
-		Path: Command(context.Background()).Path, Args: []string{"http-backend"}, Dir: folder,
+		Path:       Command(context.Background()).Path,
+		Args:       []string{"http-backend"},
+		Dir:        folder,
 		Env:        append(environment(), "GIT_PROJECT_ROOT="+folder, "GIT_HTTP_EXPORT_ALL=1"),
-		InheritEnv: []string{"PATH"}, Stderr: io.Discard,
+		InheritEnv: []string{"PATH"},
+		Stderr:     io.Discard,
 	}
 }
 

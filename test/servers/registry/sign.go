@@ -85,7 +85,9 @@ func (s Signature) bundle(ctx context.Context, repository *remote.Repository, di
 		return err
 	}
 	_, err = oras.PackManifest(ctx, repository, oras.PackManifestVersion1_1, mediaType, oras.PackManifestOptions{
-		Subject: &subject, Layers: []ocispec.Descriptor{layer}, ManifestAnnotations: map[string]string{"dev.sigstore.bundle.content": "dsse-envelope"},
+		Subject:             &subject,
+		Layers:              []ocispec.Descriptor{layer},
+		ManifestAnnotations: map[string]string{"dev.sigstore.bundle.content": "dsse-envelope"},
 	})
 	return err
 }

@@ -23,8 +23,12 @@ type Permission struct {
 func (c *Cluster) May(ctx context.Context, access Permission) (bool, error) {
 	review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
 		ResourceAttributes: &authorizationv1.ResourceAttributes{
-			Verb: access.Verb, Namespace: access.Namespace, Name: access.Name, Group: access.Type.Resource.Group,
-			Version: access.Type.Resource.Version, Resource: access.Type.Resource.Resource,
+			Verb:      access.Verb,
+			Namespace: access.Namespace,
+			Name:      access.Name,
+			Group:     access.Type.Resource.Group,
+			Version:   access.Type.Resource.Version,
+			Resource:  access.Type.Resource.Resource,
 		},
 	}}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(review)

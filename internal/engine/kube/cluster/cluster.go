@@ -39,8 +39,14 @@ type Cluster struct {
 // AsManager returns the same connection for writes under the name of another field manager.
 func (c *Cluster) AsManager(fieldManager string) *Cluster {
 	return &Cluster{
-		Catalog: c.Catalog, fieldManager: fieldManager, config: c.config, dynamic: c.dynamic, metadata: c.metadata, core: c.core,
-		throttle: c.throttle, own: c.own,
+		Catalog:      c.Catalog,
+		fieldManager: fieldManager,
+		config:       c.config,
+		dynamic:      c.dynamic,
+		metadata:     c.metadata,
+		core:         c.core,
+		throttle:     c.throttle,
+		own:          c.own,
 	}
 }
 
@@ -91,8 +97,12 @@ func (c *Cluster) As(user string) (*Cluster, error) {
 		return nil, err
 	}
 	actor := &Cluster{
-		fieldManager: c.fieldManager, config: config,
-		Catalog: c.Catalog, core: c.core, throttle: c.throttle, own: c,
+		fieldManager: c.fieldManager,
+		config:       config,
+		Catalog:      c.Catalog,
+		core:         c.core,
+		throttle:     c.throttle,
+		own:          c,
 	}
 	actor.dynamic, err = newDynamic(config, client)
 	if err != nil {

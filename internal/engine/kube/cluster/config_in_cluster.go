@@ -24,8 +24,10 @@ func (c Config) ofPod(files string) (entries, error) {
 		}
 	}
 	return entries{
-		clusterName: "pod", cluster: api.Cluster{Server: "https://" + net.JoinHostPort(host, port), CertificateAuthority: authorities},
-		userName: "pod", user: api.AuthInfo{TokenFile: token},
+		clusterName: "pod",
+		cluster:     api.Cluster{Server: "https://" + net.JoinHostPort(host, port), CertificateAuthority: authorities},
+		userName:    "pod",
+		user:        api.AuthInfo{TokenFile: token},
 	}, nil
 }
 

@@ -39,7 +39,9 @@ func (c *Catalog) DeletableTypes(ctx context.Context, selected func(schema.Group
 		for _, resource := range list.APIResources {
 			if slices.Contains(resource.Verbs, "list") && slices.Contains(resource.Verbs, "delete") && selected(gv) {
 				types = append(types, object.Type{
-					GVK: gv.WithKind(resource.Kind), Resource: gv.WithResource(resource.Name), Namespaced: resource.Namespaced,
+					GVK:        gv.WithKind(resource.Kind),
+					Resource:   gv.WithResource(resource.Name),
+					Namespaced: resource.Namespaced,
 				})
 			}
 		}

@@ -17,7 +17,8 @@ var (
 	ServiceType        = namespaced(corev1.SchemeGroupVersion, "Service", "services")
 	ServiceAccountType = namespaced(corev1.SchemeGroupVersion, "ServiceAccount", "serviceaccounts")
 	NamespaceType      = object.Type{
-		GVK: corev1.SchemeGroupVersion.WithKind("Namespace"), Resource: corev1.SchemeGroupVersion.WithResource("namespaces"),
+		GVK:      corev1.SchemeGroupVersion.WithKind("Namespace"),
+		Resource: corev1.SchemeGroupVersion.WithResource("namespaces"),
 	}
 )
 

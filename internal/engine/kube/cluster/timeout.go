@@ -43,9 +43,13 @@ func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
 		cancel()
 		return nil, err
 	}
-	response.Body = &boundedBody{ReadCloser: response.Body, cancel: cancel, explain: func(err error) error {
-		return b.explain(ctx, request.Context(), err)
-	}}
+	response.Body = &boundedBody{
+		ReadCloser: response.Body,
+		cancel:     cancel,
+		explain: func(err error) error {
+			return b.explain(ctx, request.Context(), err)
+		},
+	}
 	return response, nil
 }
 

@@ -47,9 +47,13 @@ const (
 func Watch(ctx context.Context, c *Cluster, selections []Selection) <-chan Event {
 	feeds := make([]feed, len(selections))
 	for i, selected := range selections {
-		feeds[i] = emptyIfUnserved{&discoveringFeed{catalog: c.Catalog, kind: selected.Type.GVK, open: func(served object.Type) feed {
-			return feedOf(c.resource(served, selected.Namespace), selected)
-		}}}
+		feeds[i] = emptyIfUnserved{&discoveringFeed{
+			catalog: c.Catalog,
+			kind:    selected.Type.GVK,
+			open: func(served object.Type) feed {
+				return feedOf(c.resource(served, selected.Namespace), selected)
+			},
+		}}
 	}
 	return merge(ctx, feeds)
 }
@@ -68,17 +72,21 @@ func merge(ctx context.Context, feeds []feed) <-chan Event {
 	var synced atomic.Int64
 	for _, objects := range feeds {
 		isSynced := false
-		i := &informer{feed: objects, changed: changed, listed: func(err error) {
-			switch {
-			case apierrors.IsForbidden(err), IsLoggedOut(err):
-				events <- Event{Type: Refused, Err: err}
-			case err == nil && !isSynced:
-				isSynced = true
-				if synced.Add(1) == int64(len(feeds)) {
-					events <- Event{Type: Synced}
+		i := &informer{
+			feed:    objects,
+			changed: changed,
+			listed: func(err error) {
+				switch {
+				case apierrors.IsForbidden(err), IsLoggedOut(err):
+					events <- Event{Type: Refused, Err: err}
+				case err == nil && !isSynced:
+					isSynced = true
+					if synced.Add(1) == int64(len(feeds)) {
+						events <- Event{Type: Synced}
+					}
 				}
-			}
-		}}
+			},
+		}
 		running.Go(func() { i.run(ctx) })
 	}
 	go func() {

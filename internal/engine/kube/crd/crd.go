@@ -41,7 +41,9 @@ func DefinedTypes(manifests []object.Manifest) map[schema.GroupVersionKind]objec
 		for _, version := range servedVersions(obj) {
 			gv := schema.GroupVersion{Group: group, Version: version}
 			types[gv.WithKind(kind)] = object.Type{
-				GVK: gv.WithKind(kind), Resource: gv.WithResource(plural), Namespaced: scope == "Namespaced",
+				GVK:        gv.WithKind(kind),
+				Resource:   gv.WithResource(plural),
+				Namespaced: scope == "Namespaced",
 			}
 		}
 	}

@@ -41,8 +41,12 @@ func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 	pod, _ := jsonvalue.ValueAt(content, template+"/spec")
 	add := func(name, volume, field string, readOnly bool) {
 		mounts = append(mounts, Mount{
-			PVC:    object.ID{Kind: object.PVCKind.Kind, Namespace: id.Namespace, Name: name},
-			Volume: volume, Masked: diff.IsHidden(name), ReadOnly: readOnly, field: field, rules: RulesOf(content),
+			PVC:       object.ID{Kind: object.PVCKind.Kind, Namespace: id.Namespace, Name: name},
+			Volume:    volume,
+			Masked:    diff.IsHidden(name),
+			ReadOnly:  readOnly,
+			field:     field,
+			rules:     RulesOf(content),
 			HasNoPods: object.HasNoReplicas(content) || jsonvalue.At(content, "spec", "suspend") == true,
 		})
 	}

@@ -51,14 +51,18 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 	// Policies often refuse pods without a controller.
 	controller := cmp.Or(map[string]string{"Deployment": "ReplicaSet", "CronJob": "Job"}[kind.Kind], kind.Kind)
 	pod.OwnerReferences = []metav1.OwnerReference{{
-		APIVersion: obj.GetAPIVersion(), Kind: controller, Name: obj.GetName(),
-		UID: "00000000-0000-0000-0000-000000000000", Controller: new(true),
+		APIVersion: obj.GetAPIVersion(),
+		Kind:       controller,
+		Name:       obj.GetName(),
+		UID:        "00000000-0000-0000-0000-000000000000",
+		Controller: new(true),
 	}}
 	pvcTemplates, _ := jsonvalue.ValueAt(obj.Object, "/spec/volumeClaimTemplates")
 	jsonvalue.EachMap(pvcTemplates, func(pvc map[string]any) {
 		name, _, _ := unstructured.NestedString(pvc, "metadata", "name")
 		pod.Spec.Volumes = append(slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == name }), corev1.Volume{
-			Name: name, VolumeSource: corev1.VolumeSource{
+			Name: name,
+			VolumeSource: corev1.VolumeSource{
 				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: pvcNameOf(pod, name)},
 			},
 		})

@@ -162,7 +162,10 @@ func (r Result) Managers(written *unstructured.Unstructured) ([]metav1.ManagedFi
 		return entries, err
 	}
 	own := metav1.ManagedFieldsEntry{
-		Manager: r.manager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: written.GetAPIVersion(), FieldsType: "FieldsV1",
+		Manager:    r.manager,
+		Operation:  metav1.ManagedFieldsOperationApply,
+		APIVersion: written.GetAPIVersion(),
+		FieldsType: "FieldsV1",
 	}
 	return append(entries, cluster.WithFields(own, r.patchedFields)), nil
 }

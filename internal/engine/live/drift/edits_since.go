@@ -41,10 +41,13 @@ func (c Comparison) EditSince(ctx context.Context, s *session.Access, written *u
 	if err != nil {
 		return nil, err
 	}
-	edit := &Edit{Before: written, Fields: fields.Filter(changed, func(path fieldpath.Path) bool {
-		_, exists := fields.At(c.Live.Object, path)
-		return !exists && !projected.isOmittedSince(s, written, c.Live, path)
-	})}
+	edit := &Edit{
+		Before: written,
+		Fields: fields.Filter(changed, func(path fieldpath.Path) bool {
+			_, exists := fields.At(c.Live.Object, path)
+			return !exists && !projected.isOmittedSince(s, written, c.Live, path)
+		}),
+	}
 	for _, entry := range c.Live.GetManagedFields() {
 		if !isEditor(s, c.Live, entry) {
 			continue

@@ -30,8 +30,12 @@ type mirrors struct {
 }
 
 func newMirrors(s *session.Access) *mirrors {
-	return &mirrors{access: s, changed: make(chan struct{}, 1), open: map[cluster.Selection]*cluster.Mirror{},
-		refused: map[cluster.Selection]error{}}
+	return &mirrors{
+		access:  s,
+		changed: make(chan struct{}, 1),
+		open:    map[cluster.Selection]*cluster.Mirror{},
+		refused: map[cluster.Selection]error{},
+	}
 }
 
 func (m *mirrors) notify() {
@@ -136,7 +140,9 @@ func (m *mirrors) selections(served object.Type, item record.Item, rec *record.R
 }
 
 var replicaSetType = object.Type{
-	GVK: appsv1.SchemeGroupVersion.WithKind("ReplicaSet"), Resource: appsv1.SchemeGroupVersion.WithResource("replicasets"), Namespaced: true,
+	GVK:        appsv1.SchemeGroupVersion.WithKind("ReplicaSet"),
+	Resource:   appsv1.SchemeGroupVersion.WithResource("replicasets"),
+	Namespaced: true,
 }
 
 // family returns the pods of the workloads among some objects. Without permission, there are none.

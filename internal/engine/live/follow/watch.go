@@ -32,7 +32,13 @@ func Watch(ctx context.Context, s *session.Access, rec *record.Record, timeout t
 	defer cancel()
 	s = AccessFor(s, rec)
 	w := &watcher{
-		troubled: map[string]string{}, access: s, observer: observer, first: rec, record: rec, mirrors: newMirrors(s), logs: newLogs(),
+		troubled: map[string]string{},
+		access:   s,
+		observer: observer,
+		first:    rec,
+		record:   rec,
+		mirrors:  newMirrors(s),
+		logs:     newLogs(),
 	}
 	var over <-chan time.Time
 	if timeout > 0 {

@@ -167,8 +167,12 @@ func newReporter(s *session.Access, live observe.LiveObjects, grace time.Duratio
 // report returns the state of one component.
 func (r *reporter) report(ctx context.Context, rec *record.Record, owner component.Owner) (*Report, error) {
 	report := &Report{
-		Exists: true, Component: rec.Namespace + "/" + rec.Name,
-		Status: record.StatusOf(rec), Reason: rec.Reason, Revision: rec.Revision, Updated: rec.Updated,
+		Exists:    true,
+		Component: rec.Namespace + "/" + rec.Name,
+		Status:    record.StatusOf(rec),
+		Reason:    rec.Reason,
+		Revision:  rec.Revision,
+		Updated:   rec.Updated,
 	}
 	for _, awaited := range rec.Needed {
 		about, err := r.reportOnAwaited(ctx, rec, awaited)

@@ -91,13 +91,19 @@ func itemOfLive(s *session.Access, served object.Type, found metav1.PartialObjec
 	// Invalid annotations were refused before the object was applied.
 	policies, _ := component.PoliciesOf(annotated, s.Options.AnnotationPrefix, component.Defaults{Delete: component.DeleteDelete})
 	item := record.Item{
-		Key: id.String(), ID: id,
+		Key: id.String(),
+		ID:  id,
 		Traits: record.Traits{
-			APIVersion: served.GVK.GroupVersion().String(), Namespaced: served.Namespaced,
-			DeleteOrder: policies.DeleteOrder, DeletePolicy: policies.Delete, DeleteExplicit: policies.DeleteExplicit,
-			Adopted: s.OwnerLabels().IsAdopted(&found),
+			APIVersion:     served.GVK.GroupVersion().String(),
+			Namespaced:     served.Namespaced,
+			DeleteOrder:    policies.DeleteOrder,
+			DeletePolicy:   policies.Delete,
+			DeleteExplicit: policies.DeleteExplicit,
+			Adopted:        s.OwnerLabels().IsAdopted(&found),
 		},
-		ApplyOrder: policies.ApplyOrder, Digest: s.OwnerLabels().DigestOf(&found), Phase: record.ItemReady,
+		ApplyOrder: policies.ApplyOrder,
+		Digest:     s.OwnerLabels().DigestOf(&found),
+		Phase:      record.ItemReady,
 	}
 	if policies.Reconcile.WritesOnce() {
 		item.Digest = record.CreateOnceDigest

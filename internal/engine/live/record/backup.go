@@ -55,9 +55,12 @@ type BackupStore struct{ secretStore }
 // and sends no request.
 func OpenBackup(s *session.Access, namespace, name string) *BackupStore {
 	return &BackupStore{secretStore{
-		cluster: s.ProviderCluster(), namespace: namespace, name: BackupSecret(name), what: "backup",
-		webhooks: webhookWaitOf(s, namespace, name),
-		repair:   "Delete it, and run terraform apply again. If that update fails, it is rolled back to the current objects",
+		cluster:   s.ProviderCluster(),
+		namespace: namespace,
+		name:      BackupSecret(name),
+		what:      "backup",
+		webhooks:  webhookWaitOf(s, namespace, name),
+		repair:    "Delete it, and run terraform apply again. If that update fails, it is rolled back to the current objects",
 	}}
 }
 
@@ -85,9 +88,12 @@ func (s *BackupStore) Load(ctx context.Context) (*Backup, error) {
 func (s *BackupStore) Save(ctx context.Context, backup *Backup) error {
 	backup.Schema = SchemaVersion
 	backup.ProviderVersion = backup.Record.ProviderVersion
-	doc := document{content: backup, labels: map[string]string{
-		managedByLabel: managedBy, instanceLabel: backup.Record.Instance, ownerLabel: ownerHash(backup.Record.OwnerID),
-	}}
+	doc := document{
+		content: backup,
+		labels: map[string]string{
+			managedByLabel: managedBy, instanceLabel: backup.Record.Instance, ownerLabel: ownerHash(backup.Record.OwnerID),
+		},
+	}
 	err := s.save(ctx, doc)
 	if err == nil || cluster.ReasonOf(err) != cluster.Conflict {
 		return err

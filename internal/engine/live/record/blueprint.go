@@ -58,11 +58,17 @@ type BlueprintStore struct {
 
 // NewBlueprintStore returns the store of a blueprint. It sends no request.
 func NewBlueprintStore(s *session.Access, namespace, name string) *BlueprintStore {
-	return &BlueprintStore{blueprint: name, secretStore: secretStore{
-		cluster: s.ProviderCluster(), namespace: namespace, name: BlueprintSecret(name), what: "record",
-		webhooks: webhookWait{grace: s.WebhookGrace},
-		repair:   "Restore it, or delete it and recreate the blueprint",
-	}}
+	return &BlueprintStore{
+		blueprint: name,
+		secretStore: secretStore{
+			cluster:   s.ProviderCluster(),
+			namespace: namespace,
+			name:      BlueprintSecret(name),
+			what:      "record",
+			webhooks:  webhookWait{grace: s.WebhookGrace},
+			repair:    "Restore it, or delete it and recreate the blueprint",
+		},
+	}
 }
 
 // Load reads the blueprint, without its files. It returns nil if there is none.
@@ -78,7 +84,8 @@ func (s *BlueprintStore) Load(ctx context.Context) (*Blueprint, error) {
 func (s *BlueprintStore) Save(ctx context.Context, blueprint *Blueprint) error {
 	blueprint.Schema = SchemaVersion
 	return s.save(ctx, document{
-		content: blueprint, labels: map[string]string{managedByLabel: managedBy, instanceLabel: blueprint.Instance},
+		content: blueprint,
+		labels:  map[string]string{managedByLabel: managedBy, instanceLabel: blueprint.Instance},
 	})
 }
 
@@ -118,8 +125,13 @@ func (s *BlueprintStore) DeleteVersion(ctx context.Context, digest string) error
 // version returns the store of one version.
 func (s *BlueprintStore) version(digest string) *secretStore {
 	return &secretStore{
-		cluster: s.cluster, namespace: s.namespace, name: blueprintPrefix + VersionName(s.blueprint, digest), what: "blueprint version",
-		repair: "Delete it, and apply the blueprint again", immutable: true, webhooks: s.webhooks,
+		cluster:   s.cluster,
+		namespace: s.namespace,
+		name:      blueprintPrefix + VersionName(s.blueprint, digest),
+		what:      "blueprint version",
+		repair:    "Delete it, and apply the blueprint again",
+		immutable: true,
+		webhooks:  s.webhooks,
 	}
 }
 

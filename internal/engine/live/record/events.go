@@ -65,11 +65,17 @@ func newEvent(s *session.Access, store *Store, happened progress.Event) (*unstru
 	about := store.Reference()
 	now := metav1.NewTime(s.Now())
 	event := &corev1.Event{
-		TypeMeta:       metav1.TypeMeta{APIVersion: "v1", Kind: "Event"},
-		ObjectMeta:     metav1.ObjectMeta{Namespace: about.Namespace, GenerateName: about.Name + "."},
-		InvolvedObject: about, Type: kind, Reason: happened.Reason, Message: happened.Note,
-		FirstTimestamp: now, LastTimestamp: now, Count: 1,
-		Source: corev1.EventSource{Component: s.Options.FieldManager}, ReportingController: s.Options.FieldManager,
+		TypeMeta:            metav1.TypeMeta{APIVersion: "v1", Kind: "Event"},
+		ObjectMeta:          metav1.ObjectMeta{Namespace: about.Namespace, GenerateName: about.Name + "."},
+		InvolvedObject:      about,
+		Type:                kind,
+		Reason:              happened.Reason,
+		Message:             happened.Note,
+		FirstTimestamp:      now,
+		LastTimestamp:       now,
+		Count:               1,
+		Source:              corev1.EventSource{Component: s.Options.FieldManager},
+		ReportingController: s.Options.FieldManager,
 	}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(event)
 	return &unstructured.Unstructured{Object: content}, err

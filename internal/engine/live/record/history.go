@@ -36,8 +36,14 @@ func (r *Record) HistoryWithCause(result, cause string, at time.Time) []Entry {
 	}
 	recent := r.History[max(0, len(r.History)+1-historyLength):]
 	return append(slices.Clone(recent), Entry{
-		Revision: r.Revision, Time: at.UTC(), Artifact: r.Artifact, ChartName: r.ChartName, AppVersion: r.ChartInfo.AppVersion, Result: result, Summary: r.Summary,
-		Cause: cause,
+		Revision:   r.Revision,
+		Time:       at.UTC(),
+		Artifact:   r.Artifact,
+		ChartName:  r.ChartName,
+		AppVersion: r.ChartInfo.AppVersion,
+		Result:     result,
+		Summary:    r.Summary,
+		Cause:      cause,
 	})
 }
 

@@ -19,8 +19,11 @@ type Store struct{ secretStore }
 // NewStore returns the store of a component. It sends no request.
 func NewStore(c *cluster.Cluster, namespace, name string) *Store {
 	return &Store{secretStore{
-		cluster: c, namespace: namespace, name: SecretName(name), what: "record",
-		repair: "Restore it, or delete it. The next apply then rebuilds it from the ownership labels of the objects",
+		cluster:   c,
+		namespace: namespace,
+		name:      SecretName(name),
+		what:      "record",
+		repair:    "Restore it, or delete it. The next apply then rebuilds it from the ownership labels of the objects",
 	}}
 }
 
@@ -41,8 +44,9 @@ func (s *Store) Load(ctx context.Context) (*Record, error) {
 func (s *Store) Save(ctx context.Context, rec *Record) error {
 	rec.Schema = SchemaVersion
 	return s.save(ctx, document{
-		content: rec, annotations: rec.annotations(),
-		labels: map[string]string{managedByLabel: managedBy, instanceLabel: rec.Instance, ownerLabel: ownerHash(rec.OwnerID)},
+		content:     rec,
+		annotations: rec.annotations(),
+		labels:      map[string]string{managedByLabel: managedBy, instanceLabel: rec.Instance, ownerLabel: ownerHash(rec.OwnerID)},
 	})
 }
 

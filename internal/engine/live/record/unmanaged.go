@@ -28,7 +28,12 @@ func UnmanagedOf(wants []*component.Want, c component.Component, prefix string) 
 		id.Namespace = cmp.Or(id.Namespace, c.ObjectNamespace())
 		_, hint := object.Annotation(want.Object.GetAnnotations(), prefix, "status-hint")
 		all = append(all, Unmanaged{
-			Key: want.Key, ID: id, APIVersion: want.Object.GetAPIVersion(), StatusHint: hint, ReadyWhen: hints.ReadyWhen, FailedWhen: hints.FailedWhen,
+			Key:        want.Key,
+			ID:         id,
+			APIVersion: want.Object.GetAPIVersion(),
+			StatusHint: hint,
+			ReadyWhen:  hints.ReadyWhen,
+			FailedWhen: hints.FailedWhen,
 		})
 	}
 	return all

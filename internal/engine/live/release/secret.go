@@ -20,8 +20,9 @@ import (
 
 // secrets is the type of Secrets, which needs no discovery.
 var secrets = object.Type{
-	GVK:      corev1.SchemeGroupVersion.WithKind("Secret"),
-	Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespaced: true,
+	GVK:        corev1.SchemeGroupVersion.WithKind("Secret"),
+	Resource:   corev1.SchemeGroupVersion.WithResource("secrets"),
+	Namespaced: true,
 }
 
 // contentKey is the entry of Helm's Secrets with the revision: JSON, compressed with gzip and

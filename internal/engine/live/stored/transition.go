@@ -43,10 +43,12 @@ func transitions(live, manifest *unstructured.Unstructured, question Question) [
 			return
 		}
 		all = append(all, transition{
-			from: from, validates: validates,
-			before:  sync.OnceValue(func() *schema { return compile(was[from]) }),
-			after:   sync.OnceValue(func() *schema { return compile(is[to]) }),
-			mayLose: livePreserves || len(changes.Removed) > 0, mayInvalidate: len(changes.Stricter) > 0,
+			from:          from,
+			validates:     validates,
+			before:        sync.OnceValue(func() *schema { return compile(was[from]) }),
+			after:         sync.OnceValue(func() *schema { return compile(is[to]) }),
+			mayLose:       livePreserves || len(changes.Removed) > 0,
+			mayInvalidate: len(changes.Stricter) > 0,
 		})
 	}
 	for _, version := range slices.Sorted(maps.Keys(is)) {

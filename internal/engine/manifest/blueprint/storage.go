@@ -99,7 +99,8 @@ func CheckObject(ctx context.Context, s *session.Access, b Blueprint) ([]fault.W
 	}
 	if size > MaxObjectSize {
 		return nil, &fault.InputError{
-			Field: "files", Err: fmt.Errorf("the files have %.1f MiB, but with storage = %q, a blueprint can have at most %d MiB. "+
+			Field: "files",
+			Err: fmt.Errorf("the files have %.1f MiB, but with storage = %q, a blueprint can have at most %d MiB. "+
 				"Remove files that are not manifests, or remove storage", float64(size)/(1<<20), InObject, MaxObjectSize>>20),
 		}
 	}

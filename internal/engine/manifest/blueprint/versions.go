@@ -61,9 +61,12 @@ func (l *Library) NotFound(ref component.BlueprintRef) error {
 	if name := l.Access.Options.ClusterName; name != "" {
 		place, argument = fmt.Sprintf("cluster %q", name), fmt.Sprintf(" with cluster = %q", name)
 	}
-	return &fault.MissingInputError{Field: attribute, What: fmt.Sprintf("Blueprint %s, referenced by %s, %s in %s. "+
-		"A component reads it from its own cluster. Create it there%s, or refer to the component_blueprint resource that creates it.",
-		ref, attribute, problem, place, argument)}
+	return &fault.MissingInputError{
+		Field: attribute,
+		What: fmt.Sprintf("Blueprint %s, referenced by %s, %s in %s. "+
+			"A component reads it from its own cluster. Create it there%s, or refer to the component_blueprint resource that creates it.",
+			ref, attribute, problem, place, argument),
+	}
 }
 
 // unreadable returns the error for a blueprint that cannot be read. The format gets the blueprint and

@@ -37,8 +37,11 @@ type clusterView struct {
 
 func newClusterView(ask lookup.Func) *clusterView {
 	return &clusterView{
-		ask: ask, asked: map[lookup.Query]map[string]any{}, answers: map[object.ID]map[string]any{},
-		expected: map[object.ID]map[string]any{}, hidden: map[object.ID]bool{},
+		ask:      ask,
+		asked:    map[lookup.Query]map[string]any{},
+		answers:  map[object.ID]map[string]any{},
+		expected: map[object.ID]map[string]any{},
+		hidden:   map[object.ID]bool{},
 	}
 }
 

@@ -98,9 +98,13 @@ func identityReads(want *component.Want) error {
 	for _, name := range want.Reads {
 		for _, text := range []string{want.Rendered.Group, want.Rendered.Kind, want.Rendered.Namespace, want.Rendered.Name} {
 			if strings.Contains(text, "${"+name+"}") {
-				return &fault.ObjectError{ID: want.ID, Origin: want.Origin, Title: "Object name depends on an exported value",
+				return &fault.ObjectError{
+					ID:     want.ID,
+					Origin: want.Origin,
+					Title:  "Object name depends on an exported value",
 					Err:    fmt.Errorf("its name, namespace or kind contains the exported value %s, which is not known during the plan", name),
-					Advice: "Move the object to a second component, and pass it the value with post_build.substitute."}
+					Advice: "Move the object to a second component, and pass it the value with post_build.substitute.",
+				}
 			}
 		}
 	}

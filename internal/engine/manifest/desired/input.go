@@ -38,20 +38,31 @@ func (r *Renderer) encryptedInput(
 	}
 	input := spec.Input{
 		Files: spec.Files{
-			FS: artifact.FS, Inline: artifact.Inline, Attached: artifact.Attached, Chart: artifact.Chart,
-			Path: cmp.Or(artifact.File, c.Path),
+			FS:       artifact.FS,
+			Inline:   artifact.Inline,
+			Attached: artifact.Attached,
+			Chart:    artifact.Chart,
+			Path:     cmp.Or(artifact.File, c.Path),
 		},
 		Helm: spec.Helm{
-			SkipSchema: c.SkipSchema, SkipCRDs: c.SkipCRDs, Version: c.HelmVersion, Integers: in.Integers,
+			SkipSchema:     c.SkipSchema,
+			SkipCRDs:       c.SkipCRDs,
+			Version:        c.HelmVersion,
+			Integers:       in.Integers,
 			FormerPolicies: release.FormerPolicies,
 		},
 		Release: spec.Release{
-			Name: c.ReleaseName(), Namespace: c.ObjectNamespace(), Revision: int(release.Revision),
-			IsInstall: !release.Installed, KubeVersion: release.Capabilities.KubeVersion,
+			Name:        c.ReleaseName(),
+			Namespace:   c.ObjectNamespace(),
+			Revision:    int(release.Revision),
+			IsInstall:   !release.Installed,
+			KubeVersion: release.Capabilities.KubeVersion,
 			APIVersions: release.Capabilities.APIVersions,
 		},
 		Component: spec.Component{
-			Name: c.Namespace + "/" + c.Name, Dependencies: c.DependencyNames(), Digest: c.Digest(artifact.Digest),
+			Name:           c.Namespace + "/" + c.Name,
+			Dependencies:   c.DependencyNames(),
+			Digest:         c.Digest(artifact.Digest),
 			SourceDigest:   cmp.Or(artifact.ArchiveDigest, artifact.Digest),
 			SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
 		},

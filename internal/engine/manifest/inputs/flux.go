@@ -74,8 +74,12 @@ func (f FluxSource) Load(ctx context.Context) (*source.Artifact, error) {
 		return f.At(pin).Load(ctx)
 	}
 	return source.FluxArtifact{
-		Object: f.id().String(), Revision: f.pin.Revision, Digest: f.pin.Digest, Chart: f.Kind == fluxChart,
-		Cache: f.cache, Locate: f.locate,
+		Object:   f.id().String(),
+		Revision: f.pin.Revision,
+		Digest:   f.pin.Digest,
+		Chart:    f.Kind == fluxChart,
+		Cache:    f.cache,
+		Locate:   f.locate,
 	}.Load(ctx)
 }
 
@@ -201,7 +205,8 @@ func (f FluxSource) id() object.ID {
 
 func (f FluxSource) missing(format string, args ...any) error {
 	return &fault.MissingInputError{
-		Field: fluxField, What: fmt.Sprintf("%s, referenced by %s, "+format, append([]any{f.id(), fluxField}, args...)...),
+		Field: fluxField,
+		What:  fmt.Sprintf("%s, referenced by %s, "+format, append([]any{f.id(), fluxField}, args...)...),
 	}
 }
 

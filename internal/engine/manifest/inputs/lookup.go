@@ -120,12 +120,14 @@ func ExplainAbsent(ctx context.Context, s *session.Access, err error) error {
 		case !errors.As(problem, &absent):
 		case s.Cluster == nil:
 			problems[i] = &fault.MissingInputError{
-				Field: component.SourceInput, What: problem.Error() + ". Templates can only look up objects when the cluster is known.",
+				Field: component.SourceInput,
+				What:  problem.Error() + ". Templates can only look up objects when the cluster is known.",
 			}
 		case mayBeBrought(ctx, s, schema.FromAPIVersionAndKind(absent.APIVersion, absent.Kind)):
 			problems[i] = &fault.MissingInputError{
-				Field: component.SourceInput, Absent: absent.Kind + " that a template looks up",
-				What: problem.Error() + ". Create it, or add the resource that creates it to depends_on.",
+				Field:  component.SourceInput,
+				Absent: absent.Kind + " that a template looks up",
+				What:   problem.Error() + ". Create it, or add the resource that creates it to depends_on.",
 			}
 		}
 	}

@@ -18,7 +18,8 @@ import (
 func ReadReference(ctx context.Context, s *session.Access, field string, ref component.Reference) (map[string][]byte, error) {
 	if s.Cluster == nil {
 		return nil, &fault.MissingInputError{
-			Field: field, What: fmt.Sprintf("%s, referenced by %s, cannot be read before the cluster is known.", ref, field),
+			Field: field,
+			What:  fmt.Sprintf("%s, referenced by %s, cannot be read before the cluster is known.", ref, field),
 		}
 	}
 	id := object.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
@@ -26,15 +27,20 @@ func ReadReference(ctx context.Context, s *session.Access, field string, ref com
 	switch {
 	case cluster.ReasonOf(err) == cluster.Forbidden:
 		return nil, &fault.MissingInputError{
-			Field: field, What: fmt.Sprintf("%s, referenced by %s, cannot be read: %s", id, field, s.ServerText(id, err)),
+			Field: field,
+			What:  fmt.Sprintf("%s, referenced by %s, cannot be read: %s", id, field, s.ServerText(id, err)),
 		}
 	case err != nil:
 		return nil, err
 	case live == nil && ref.Optional:
 		return nil, nil
 	case live == nil:
-		return nil, &fault.MissingInputError{Field: field, Absent: id.String(), What: fmt.Sprintf(
-			"%s, referenced by %s, does not exist. Create it, or add the resource that creates it to depends_on.", id, field)}
+		return nil, &fault.MissingInputError{
+			Field:  field,
+			Absent: id.String(),
+			What: fmt.Sprintf(
+				"%s, referenced by %s, does not exist. Create it, or add the resource that creates it to depends_on.", id, field),
+		}
 	}
 	return object.DataOf(live), nil
 }
@@ -42,9 +48,13 @@ func ReadReference(ctx context.Context, s *session.Access, field string, ref com
 // referenceTypes are the types that references may have, by kind. They need no discovery.
 var referenceTypes = map[string]object.Type{
 	"Secret": {
-		GVK: corev1.SchemeGroupVersion.WithKind("Secret"), Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespaced: true,
+		GVK:        corev1.SchemeGroupVersion.WithKind("Secret"),
+		Resource:   corev1.SchemeGroupVersion.WithResource("secrets"),
+		Namespaced: true,
 	},
 	"ConfigMap": {
-		GVK: corev1.SchemeGroupVersion.WithKind("ConfigMap"), Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespaced: true,
+		GVK:        corev1.SchemeGroupVersion.WithKind("ConfigMap"),
+		Resource:   corev1.SchemeGroupVersion.WithResource("configmaps"),
+		Namespaced: true,
 	},
 }

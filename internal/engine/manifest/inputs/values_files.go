@@ -102,8 +102,11 @@ func requireChart(src tree.Tree) error {
 	if _, err := src.Folder(); err != nil {
 		return fault.SourceErrors(err)
 	}
-	return &fault.InputError{Field: component.ValuesFilesInput, Err: fmt.Errorf(
-		"only a Helm chart can have values_files, but %s has no Chart.yaml. Set path to the folder of the chart, or use values", src.FolderName())}
+	return &fault.InputError{
+		Field: component.ValuesFilesInput,
+		Err: fmt.Errorf(
+			"only a Helm chart can have values_files, but %s has no Chart.yaml. Set path to the folder of the chart, or use values", src.FolderName()),
+	}
 }
 
 // valuesFileReader reads the values files of a source. decrypted is nil for a component without the block decryption.

@@ -43,11 +43,14 @@ func LazyFile(size func() int64, read func() ([]byte, error)) Node {
 // LazyFolder returns a folder that calls list once, when its entries are needed. They get their
 // names from [Node.Named].
 func LazyFolder(list func() ([]Node, error)) Node {
-	return Node{name: ".", list: sync.OnceValues(func() ([]Node, error) {
-		entries, err := list()
-		slices.SortFunc(entries, inOrder)
-		return entries, err
-	})}
+	return Node{
+		name: ".",
+		list: sync.OnceValues(func() ([]Node, error) {
+			entries, err := list()
+			slices.SortFunc(entries, inOrder)
+			return entries, err
+		}),
+	}
 }
 
 // Refused returns an entry that cannot be used, such as a link that leaves the source. Nobody knows

@@ -36,18 +36,22 @@ func jsonSteps(field string, target *selector, operations []any, documents int) 
 	if err != nil {
 		return nil, errors.New("the operations cannot be read")
 	}
-	return []step{{field: field, selector: target, change: func(content map[string]any) (map[string]any, error) {
-		out, err := applyOperations(patch, content)
-		if err != nil && jsonvalue.MapIn(content, "metadata")["annotations"] == nil {
-			// As in kustomize, a patch can add the first annotation without replacing the whole map.
-			content = withEmptyAnnotations(content)
-			out, err = applyOperations(patch, content)
-		}
-		if err != nil {
-			return nil, cmp.Or(needlessRemoval(patch, content), err)
-		}
-		return out, nil
-	}}}, nil
+	return []step{{
+		field:    field,
+		selector: target,
+		change: func(content map[string]any) (map[string]any, error) {
+			out, err := applyOperations(patch, content)
+			if err != nil && jsonvalue.MapIn(content, "metadata")["annotations"] == nil {
+				// As in kustomize, a patch can add the first annotation without replacing the whole map.
+				content = withEmptyAnnotations(content)
+				out, err = applyOperations(patch, content)
+			}
+			if err != nil {
+				return nil, cmp.Or(needlessRemoval(patch, content), err)
+			}
+			return out, nil
+		},
+	}}, nil
 }
 
 // needlessRemoval explains a patch that fails because it removes a missing field; nil for other failures.

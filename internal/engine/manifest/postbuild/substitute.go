@@ -62,8 +62,11 @@ func valuesOf(variables map[string]string) (map[string]string, []error) {
 	values := make(map[string]string, len(variables))
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
 		if !variableName.MatchString(name) {
-			problems = append(problems, &SpecError{Field: fmt.Sprintf("substitute[%q]", name), Err: errors.New(
-				"the name of a variable can only contain letters, digits and underscores, and cannot begin with a digit")})
+			problems = append(problems, &SpecError{
+				Field: fmt.Sprintf("substitute[%q]", name),
+				Err: errors.New(
+					"the name of a variable can only contain letters, digits and underscores, and cannot begin with a digit"),
+			})
 			continue
 		}
 		values[name] = lineBreaks.Replace(variables[name])

@@ -22,8 +22,9 @@ type selector struct {
 
 func newSelector(target Target) (*selector, error) {
 	regex, err := types.NewSelectorRegex(&types.Selector{ResId: resid.ResId{
-		Gvk:  resid.Gvk{Group: target.Group, Version: target.Version, Kind: target.Kind},
-		Name: target.Name, Namespace: target.Namespace,
+		Gvk:       resid.Gvk{Group: target.Group, Version: target.Version, Kind: target.Kind},
+		Name:      target.Name,
+		Namespace: target.Namespace,
 	}})
 	if err != nil {
 		return nil, fmt.Errorf("target: %w", err)
@@ -52,8 +53,9 @@ func (s *selector) matches(manifest object.Manifest) bool {
 func kustomizeID(manifest object.Manifest) resid.ResId {
 	gvk := manifest.Object.GroupVersionKind()
 	return effectiveID(resid.ResId{
-		Gvk:  resid.Gvk{Group: gvk.Group, Version: gvk.Version, Kind: gvk.Kind},
-		Name: manifest.Object.GetName(), Namespace: manifest.Object.GetNamespace(),
+		Gvk:       resid.Gvk{Group: gvk.Group, Version: gvk.Version, Kind: gvk.Kind},
+		Name:      manifest.Object.GetName(),
+		Namespace: manifest.Object.GetNamespace(),
 	})
 }
 

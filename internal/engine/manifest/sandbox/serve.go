@@ -47,7 +47,8 @@ func confine(memory int64) {
 	http.DefaultTransport = refusing{}
 	http.DefaultClient.Transport = refusing{}
 	net.DefaultResolver = &net.Resolver{
-		PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) { return nil, errOffline },
+		PreferGo: true,
+		Dial:     func(context.Context, string, string) (net.Conn, error) { return nil, errOffline },
 	}
 	debug.SetGCPercent(200)
 	debug.SetMemoryLimit(memory / 8 * 7)

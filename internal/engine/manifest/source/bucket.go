@@ -108,8 +108,11 @@ func (b Bucket) client(login *credentials.Credentials) (*minio.Client, error) {
 		return nil, err
 	}
 	client, err := minio.New(endpoint.Host, &minio.Options{
-		Creds: login, Secure: endpoint.Scheme == "https", Region: b.Region, MaxRetries: bucketTries,
-		Transport: boundedAnswers{uncompressed{transport}},
+		Creds:      login,
+		Secure:     endpoint.Scheme == "https",
+		Region:     b.Region,
+		MaxRetries: bucketTries,
+		Transport:  boundedAnswers{uncompressed{transport}},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("the endpoint cannot be used: %w", err)

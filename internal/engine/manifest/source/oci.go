@@ -57,7 +57,9 @@ func (r Registries) repository(address string) (*remote.Repository, error) {
 	}
 	login := auth.Credential{Username: known.Username, Password: known.Password, AccessToken: known.Token}
 	repository.Client = &auth.Client{
-		Client: client, Credential: auth.StaticCredential(repository.Reference.Host(), login), Cache: tokenKey{address, login}.cache(),
+		Client:     client,
+		Credential: auth.StaticCredential(repository.Reference.Host(), login),
+		Cache:      tokenKey{address, login}.cache(),
 	}
 	return repository, nil
 }

@@ -128,7 +128,8 @@ func (f *bucketFile) send(ctx context.Context, method string, headers http.Heade
 		return bucketAnswer{}, err
 	}
 	client := http.Client{
-		Transport: retrying(transport), Timeout: fetchTimeout,
+		Transport: retrying(transport),
+		Timeout:   fetchTimeout,
 		// A redirect would take the session token to another host.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}

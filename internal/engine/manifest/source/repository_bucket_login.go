@@ -38,8 +38,12 @@ func (l bucketLogin) authorize(req *http.Request, region string) *http.Request {
 func (f *bucketFile) login(ctx context.Context, isNamed bool) bucketLogin {
 	switch block := f.block; {
 	case block.Username != "" && block.Password != "":
-		return bucketLogin{accessKey: block.Username, secretKey: block.Password, token: block.Token,
-			name: "the access key from the registry block or repository_username"}
+		return bucketLogin{
+			accessKey: block.Username,
+			secretKey: block.Password,
+			token:     block.Token,
+			name:      "the access key from the registry block or repository_username",
+		}
 	case block.Token != "" && f.scheme == gsScheme:
 		return bucketLogin{token: block.Token, name: "the token from the registry block"}
 	case block.hasLogin():

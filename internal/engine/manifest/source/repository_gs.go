@@ -36,7 +36,9 @@ func googleCloud() (cloud, error) {
 		}
 	}
 	return cloud{
-		region: "auto", permission: "storage.objects.get", login: logIn,
+		region:     "auto",
+		permission: "storage.objects.get",
+		login:      logIn,
 		bucketURL: func(_ context.Context, bucket, _ string) (url.URL, error) {
 			return url.URL{Scheme: server.Scheme, Host: server.Host, Path: "/" + bucket}, nil
 		},

@@ -37,12 +37,15 @@ func tooMany(what string, limit int) error {
 
 // limited returns a folder as a file system that does not open files above the limit.
 func limited(root memfs.Node) *memfs.FS {
-	return &memfs.FS{Root: root, Admit: func(name string, size int64) error {
-		if size > maxBytes {
-			return tooLarge(name, maxBytes)
-		}
-		return nil
-	}}
+	return &memfs.FS{
+		Root: root,
+		Admit: func(name string, size int64) error {
+			if size > maxBytes {
+				return tooLarge(name, maxBytes)
+			}
+			return nil
+		},
+	}
 }
 
 // treeOf returns the file system of a source with the given files.

@@ -40,9 +40,17 @@ type Tracker struct {
 
 // New returns a Tracker for a run.
 func New() *Tracker {
-	return &Tracker{gains: map[Object]map[string]bool{}, losses: map[Object]Loss{}, creators: map[Object]string{},
-		shares: map[gain]bool{}, releases: map[Object]string{}, passes: newPasses(),
-		foreign: map[Object]string{}, planning: map[string]bool{}, changed: make(chan struct{})}
+	return &Tracker{
+		gains:    map[Object]map[string]bool{},
+		losses:   map[Object]Loss{},
+		creators: map[Object]string{},
+		shares:   map[gain]bool{},
+		releases: map[Object]string{},
+		passes:   newPasses(),
+		foreign:  map[Object]string{},
+		planning: map[string]bool{},
+		changed:  make(chan struct{}),
+	}
 }
 
 // BeginPlan notes that a component will be planned.

@@ -139,8 +139,10 @@ func RollingBack(cause error, elapsed time.Duration) Event {
 // Finished reports the success of an apply. size counts the objects of the component.
 func Finished(status string, revision int64, size int, elapsed time.Duration) Event {
 	return Event{
-		Kind: KindFinished, Line: fmt.Sprintf("%s, revision %d, %s, %s", status, revision, objects(size), elapsed),
-		Reason: status, Note: fmt.Sprintf("%s, finished after %s", objects(size), elapsed),
+		Kind:   KindFinished,
+		Line:   fmt.Sprintf("%s, revision %d, %s, %s", status, revision, objects(size), elapsed),
+		Reason: status,
+		Note:   fmt.Sprintf("%s, finished after %s", objects(size), elapsed),
 	}
 }
 

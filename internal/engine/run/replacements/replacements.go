@@ -64,8 +64,12 @@ type Tracker struct {
 // NewTracker returns the tracker of one run.
 func NewTracker() *Tracker {
 	return &Tracker{
-		owners: map[string]string{}, stays: map[string]bool{}, updated: map[string]bool{}, deleted: map[string]bool{}, foundByCreate: map[string]bool{},
-		decided: make(chan struct{}),
+		owners:        map[string]string{},
+		stays:         map[string]bool{},
+		updated:       map[string]bool{},
+		deleted:       map[string]bool{},
+		foundByCreate: map[string]bool{},
+		decided:       make(chan struct{}),
 	}
 }
 

@@ -64,8 +64,9 @@ func (h helm3) configure(c *chart.Chart, values map[string]any) (*Configured, er
 		return nil, err
 	}
 	return &Configured{
-		Part: h.part(c, ""), Values: merged,
-		CRDs: mapped(c.CRDObjects(), func(crd chart.CRD) File { return File{filepath.ToSlash(crd.Filename), crd.File.Data} }),
+		Part:   h.part(c, ""),
+		Values: merged,
+		CRDs:   mapped(c.CRDObjects(), func(crd chart.CRD) File { return File{filepath.ToSlash(crd.Filename), crd.File.Data} }),
 		evaluate: func(r Release, cluster Cluster, values map[string]any) (map[string]string, error) {
 			return h.evaluate(c, r, cluster, values)
 		},
@@ -77,7 +78,12 @@ func (h helm3) part(c *chart.Chart, folder string) Part {
 	keywords := c.Metadata.Keywords
 	sources := c.Metadata.Sources
 	return Part{
-		Name: c.Name(), Folder: folder, Templates: mapped(c.Templates, file), Files: mapped(c.Files, file), Defaults: c.Values, Schema: c.Schema,
+		Name:      c.Name(),
+		Folder:    folder,
+		Templates: mapped(c.Templates, file),
+		Files:     mapped(c.Files, file),
+		Defaults:  c.Values,
+		Schema:    c.Schema,
 		Subcharts: mapped(c.Dependencies(), func(sub *chart.Chart) Part { return h.part(sub, folder+"charts/"+sub.Name()+"/") }),
 		dependencies: mapped(c.Metadata.Dependencies, func(d *chart.Dependency) dependency {
 			return dependency{d.Name, d.Alias, d.Condition, d.Tags}

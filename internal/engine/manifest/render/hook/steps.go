@@ -120,7 +120,9 @@ func stepsOf(options Options, o Object, span int) *object.Hook {
 // describe returns what is the same for all events of a hook.
 func (s *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *object.Hook {
 	return &object.Hook{
-		Orders: map[string]int{}, Weight: s.weight, KindRank: helmlib.KindRank(obj.GetKind()),
+		Orders:    map[string]int{},
+		Weight:    s.weight,
+		KindRank:  helmlib.KindRank(obj.GetKind()),
 		InWave:    obj.GetAnnotations()[component.DependsOnAnnotation] != "",
 		Temporary: slices.Contains(s.deletePolicies, "hook-succeeded") && !holdsOthers(obj) && !ownPurge,
 	}

@@ -43,9 +43,10 @@ func (n namespacedName) String() string { return n.Namespace + "/" + n.Name }
 func viewOf(in Input) componentView {
 	self := nameOf(in.Component)
 	view := componentView{
-		Name: self.Name, Namespace: self.Namespace,
-		Spec:   componentSpec{Name: in.Name, Namespace: in.Namespace, Path: in.Path, Values: in.Values},
-		Status: componentStatus{Revision: int64(in.Revision), LastAttemptedDigest: in.SourceDigest, LastAttemptedRevision: in.SourceRevision},
+		Name:      self.Name,
+		Namespace: self.Namespace,
+		Spec:      componentSpec{Name: in.Name, Namespace: in.Namespace, Path: in.Path, Values: in.Values},
+		Status:    componentStatus{Revision: int64(in.Revision), LastAttemptedDigest: in.SourceDigest, LastAttemptedRevision: in.SourceRevision},
 	}
 	for _, dependency := range in.Dependencies {
 		view.Spec.Dependencies = append(view.Spec.Dependencies, nameOf(dependency))

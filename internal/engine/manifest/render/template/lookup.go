@@ -49,7 +49,12 @@ type clusterReader struct {
 
 func (c clusterReader) ask(apiVersion, kind, namespace, name string) (map[string]any, error) {
 	return c.lookup.Ask(lookup.Query{
-		Cluster: c.cluster, Kubeconfig: c.kubeconfig, APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name,
+		Cluster:    c.cluster,
+		Kubeconfig: c.kubeconfig,
+		APIVersion: apiVersion,
+		Kind:       kind,
+		Namespace:  namespace,
+		Name:       name,
 	})
 }
 
@@ -65,8 +70,11 @@ func (c clusterReader) object(apiVersion, kind, namespace, name string) (map[str
 func (c clusterReader) mustObject(apiVersion, kind, namespace, name string) (map[string]any, error) {
 	found, err := c.ask(apiVersion, kind, namespace, name)
 	if err == nil && found == nil {
-		err = &lookup.AbsentError{APIVersion: apiVersion, Kind: kind,
-			Text: fmt.Sprintf("%s %q of %s does not exist in namespace %q", kind, name, apiVersion, namespace)}
+		err = &lookup.AbsentError{
+			APIVersion: apiVersion,
+			Kind:       kind,
+			Text:       fmt.Sprintf("%s %q of %s does not exist in namespace %q", kind, name, apiVersion, namespace),
+		}
 	}
 	return found, err
 }
@@ -95,8 +103,11 @@ func (c clusterReader) list(apiVersion, kind, namespace, selector string) ([]map
 func (c clusterReader) mustList(apiVersion, kind, namespace, selector string) ([]map[string]any, error) {
 	found, err := c.ask(apiVersion, kind, namespace, "")
 	if err == nil && found == nil {
-		err = &lookup.AbsentError{APIVersion: apiVersion, Kind: kind,
-			Text: fmt.Sprintf("the cluster does not serve the kind %s of %s", kind, apiVersion)}
+		err = &lookup.AbsentError{
+			APIVersion: apiVersion,
+			Kind:       kind,
+			Text:       fmt.Sprintf("the cluster does not serve the kind %s of %s", kind, apiVersion),
+		}
 	}
 	if err != nil {
 		return nil, err

@@ -30,7 +30,8 @@ func unpack(ctx context.Context, archive io.Reader) (map[string]memfs.Node, erro
 		return nil, fmt.Errorf("the archive cannot be unpacked: %w", err)
 	}
 	defer unzipped.Close()
-	limited := &bounded{Reader: unzipped, left: maxHeaders, excess: fmt.Errorf("its headers have more than %d MiB", maxHeaders>>20)}
+	errHeaders := fmt.Errorf("its headers have more than %d MiB", maxHeaders>>20)
+	limited := &bounded{Reader: unzipped, left: maxHeaders, excess: errHeaders}
 	u := newUnpacker("the archive")
 	u.tar = tar.NewReader(limited)
 	for {
@@ -188,7 +189,8 @@ func entryName(name string) (string, error) {
 	}
 	slashed := strings.ReplaceAll(name, `\`, "/")
 	clean := path.Clean(slashed)
-	if path.IsAbs(slashed) || len(slashed) > 1 && slashed[1] == ':' || !fs.ValidPath(clean) {
+	hasDriveLetter := len(slashed) > 1 && slashed[1] == ':'
+	if path.IsAbs(slashed) || hasDriveLetter || !fs.ValidPath(clean) {
 		return "", fmt.Errorf("%q in the archive is a path outside the archive", name)
 	}
 	return clean, nil
@@ -233,7 +235,8 @@ func checkFiles(files map[string]memfs.Node) error {
 		return errors.New("the archive is empty")
 	}
 	for _, problem := range NameProblems(slices.Sorted(maps.Keys(files))) {
-		files[problem.Name] = files[problem.Name].Unreadable(fmt.Errorf("%q in the source: %s", problem.Name, problem.Text))
+		reason := fmt.Errorf("%q in the source: %s", problem.Name, problem.Text)
+		files[problem.Name] = files[problem.Name].Unreadable(reason)
 	}
 	return nil
 }

@@ -178,7 +178,8 @@ func (b Bucket) list(ctx context.Context, client *minio.Client) ([]minio.ObjectI
 			// Some tools keep a folder as an object without content.
 			continue
 		}
-		files, names = append(files, object), append(names, strings.TrimPrefix(object.Key, b.folder()))
+		files = append(files, object)
+		names = append(names, strings.TrimPrefix(object.Key, b.folder()))
 	}
 	if len(files) == 0 {
 		return nil, errors.New("the bucket or folder contains no files")
@@ -210,13 +211,14 @@ func (b Bucket) fetch(ctx context.Context) (map[string][]byte, error) {
 	if digestOfList(listed) != b.pin.Digest {
 		return nil, errMoved
 	}
-	contents, err := parallel.Map(ctx, bucketWorkers, listed, func(ctx context.Context, file minio.ObjectInfo) ([]byte, error) {
+	download := func(ctx context.Context, file minio.ObjectInfo) ([]byte, error) {
 		content, err := b.file(ctx, client, file)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", file.Key, err)
 		}
 		return content, nil
-	})
+	}
+	contents, err := parallel.Map(ctx, bucketWorkers, listed, download)
 	files := make(map[string][]byte, len(listed))
 	for i, file := range listed {
 		files[strings.TrimPrefix(file.Key, b.folder())] = contents[i]

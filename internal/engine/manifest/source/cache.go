@@ -49,11 +49,17 @@ func (c *Cache) Get(key string) ([]byte, bool) {
 // Put stores content under a key. If the cache is too large, Put deletes the least recently used
 // content.
 func (c *Cache) Put(key string, content []byte) {
-	if c == nil || int64(len(content)) > c.limit/4 || os.MkdirAll(c.dir, 0o700) != nil {
+	if c == nil || int64(len(content)) > c.limit/4 {
+		return
+	}
+	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return
 	}
 	name, err := c.sealed(func(file *os.File) error { _, err := file.Write(content); return err })
-	if err != nil || os.Rename(name, c.file(key)) != nil {
+	if err == nil {
+		err = os.Rename(name, c.file(key))
+	}
+	if err != nil {
 		_ = os.Remove(name)
 	}
 	c.trim()
@@ -83,7 +89,7 @@ func (c *Cache) trim() {
 		if size <= c.limit {
 			return
 		}
-		if os.Remove(filepath.Join(c.dir, file.Name())) == nil {
+		if err := os.Remove(filepath.Join(c.dir, file.Name())); err == nil {
 			size -= file.Size()
 		}
 	}

@@ -29,9 +29,11 @@ func (c *Cache) cachedFile(key string, write func(*os.File) error) (*io.SectionR
 	if err != nil {
 		return nil, err
 	}
-	if c != nil && os.Rename(name, c.file(key)) == nil {
-		name = c.file(key)
-		defer c.trim()
+	if c != nil {
+		if err := os.Rename(name, c.file(key)); err == nil {
+			name = c.file(key)
+			defer c.trim()
+		}
 	}
 	stored, err = openSealed(name)
 	return stored.SectionReader, err
@@ -65,9 +67,11 @@ func (c *Cache) sealed(write func(*os.File) error) (string, error) {
 
 // temporary creates a file in the cache or, if that fails, in the folder for temporary files.
 func (c *Cache) temporary() (*os.File, error) {
-	if c != nil && os.MkdirAll(c.dir, 0o700) == nil {
-		if file, err := os.CreateTemp(c.dir, "new-*"); err == nil {
-			return file, nil
+	if c != nil {
+		if err := os.MkdirAll(c.dir, 0o700); err == nil {
+			if file, err := os.CreateTemp(c.dir, "new-*"); err == nil {
+				return file, nil
+			}
 		}
 	}
 	return os.CreateTemp("", "component-*")

@@ -22,7 +22,8 @@ func (r ChartReference) Source() Source {
 	r.Name = strings.TrimSpace(r.Name)
 	r.Version = strings.TrimSpace(r.Version)
 	from, err := r.locate()
-	if _, inRepository := from.(RepositoryChart); err == nil && !inRepository && r.Verify != (Verify{}) {
+	_, inRepository := from.(RepositoryChart)
+	if err == nil && !inRepository && r.Verify != (Verify{}) {
 		err = fmt.Errorf("verify requires a chart in a repository, but %q is a local chart or an archive. "+
 			"Remove verify, or set repository", r.Name)
 	}
@@ -35,15 +36,17 @@ func (r ChartReference) Source() Source {
 func (r ChartReference) locate() (Source, error) {
 	isPlain := !strings.ContainsAny(r.Name, `/\`) && !strings.HasPrefix(r.Name, ".")
 	hasIndex := isWebURL(r.Repository) || IsBucketURL(r.Repository)
+	isRegistry := strings.HasPrefix(r.Repository, ociScheme)
+	isUntaggedInRegistry := isRegistry && !tagOrDigest.MatchString(r.Name)
 	switch {
 	case strings.HasPrefix(r.Name, ociScheme):
 		return r.inRegistry(r.Name)
 	case isWebURL(r.Name), IsBucketURL(r.Name):
 		return HTTP{URL: r.Name, Chart: true}, nil
-	case isPlain && (hasIndex || strings.HasPrefix(r.Repository, ociScheme) && !tagOrDigest.MatchString(r.Name)):
+	case isPlain && (hasIndex || isUntaggedInRegistry):
 		// Helm prefers a folder with the name of the chart. A stray folder must not replace what is deployed.
 		return r.in(r.Repository, r.Name), nil
-	case strings.HasPrefix(r.Repository, ociScheme):
+	case isRegistry:
 		return r.inRegistry(strings.TrimSuffix(r.Repository, "/") + "/" + r.Name)
 	case isPlain && r.Repository != "":
 		return r.onThisMachine(r.Repository + "/" + r.Name)
@@ -80,7 +83,8 @@ func (r ChartReference) inRegistry(address string) (Source, error) {
 
 // onThisMachine reads a path, or else "repository/chart" with a repository of `helm repo add`.
 func (r ChartReference) onThisMachine(name string) (Source, error) {
-	if _, err := os.Stat(name); err == nil || filepath.IsAbs(LocalPath(name)) || strings.HasPrefix(name, ".") {
+	_, statErr := os.Stat(name)
+	if statErr == nil || filepath.IsAbs(LocalPath(name)) || strings.HasPrefix(name, ".") {
 		return HelmChart{Path: name}, nil
 	}
 	alias, chart, hasAlias := strings.Cut(name, "/")

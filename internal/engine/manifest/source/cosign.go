@@ -40,17 +40,22 @@ func (a Downloader) cosigned(ctx context.Context, address, digest, keyText strin
 	}
 	key := "signatures of " + address + "@" + digest
 	var claims []claim
-	if stored, ok := a.Cache.Get(key); ok && json.Unmarshal(stored, &claims) == nil && judge(claims, keys, digest) == nil {
-		return nil
+	if stored, ok := a.Cache.Get(key); ok {
+		err := json.Unmarshal(stored, &claims)
+		if err == nil && judge(claims, keys, digest) == nil {
+			return nil
+		}
 	}
 	repository, err := a.repository(address)
 	if err != nil {
 		return err
 	}
 	claims, readErr := claimsAbout(ctx, repository, digest)
-	if refused := judge(claims, keys, digest); refused != nil && readErr != nil {
+	refused := judge(claims, keys, digest)
+	if refused != nil && readErr != nil {
 		return fmt.Errorf("the signatures cannot be read: %w", readErr)
-	} else if refused != nil {
+	}
+	if refused != nil {
 		return refused
 	}
 	if text, err := json.Marshal(claims); err == nil {
@@ -115,7 +120,8 @@ func judge(claims []claim, keys []crypto.PublicKey, digest string) error {
 	for _, c := range claims {
 		about := c.about()
 		isSigned = isSigned || len(about) > 0
-		if !slices.ContainsFunc(keys, func(key crypto.PublicKey) bool { return hasSigned(key, c.signed(), c.Signature) }) {
+		isSigner := func(key crypto.PublicKey) bool { return hasSigned(key, c.signed(), c.Signature) }
+		if !slices.ContainsFunc(keys, isSigner) {
 			continue
 		}
 		if slices.Contains(about, digest) {
@@ -161,14 +167,16 @@ func simpleClaims(ctx context.Context, repository *remote.Repository, of string)
 // mayBeBundle reports whether a manifest that refers to an artifact can contain a bundle. Some
 // registries, and cosign 3.0, list bundles without their type. Only their layers identify them.
 func mayBeBundle(at ocispec.Descriptor) bool {
-	return at.ArtifactType == "" || at.ArtifactType == ocispec.MediaTypeEmptyJSON ||
-		strings.HasPrefix(at.ArtifactType, bundleType) || at.Annotations[bundleContent] != ""
+	hasNoType := at.ArtifactType == "" || at.ArtifactType == ocispec.MediaTypeEmptyJSON
+	isMarkedAsBundle := strings.HasPrefix(at.ArtifactType, bundleType) || at.Annotations[bundleContent] != ""
+	return hasNoType || isMarkedAsBundle
 }
 
 // bundledClaims returns the claims in the bundles that refer to the artifact.
 func bundledClaims(ctx context.Context, repository *remote.Repository, of string) ([]claim, error) {
 	var bundles []ocispec.Descriptor
-	err := repository.Referrers(ctx, ocispec.Descriptor{Digest: digest.Digest(of)}, "", func(page []ocispec.Descriptor) error {
+	artifact := ocispec.Descriptor{Digest: digest.Digest(of)}
+	err := repository.Referrers(ctx, artifact, "", func(page []ocispec.Descriptor) error {
 		for _, at := range page {
 			if mayBeBundle(at) {
 				bundles = append(bundles, at)

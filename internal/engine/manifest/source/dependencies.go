@@ -118,7 +118,8 @@ func wantedDependencies(files fs.FS, folder string, present []subchart) ([]chart
 		// Helm locks the dependencies in their order. That matters if a chart is listed twice.
 		candidates := slices.Concat(lock[min(i, len(lock)):], lock)
 		at := slices.IndexFunc(candidates, func(known chart.Dependency) bool {
-			return (aliased || known.Repository == want.Repository) && chartVersion{known.Name, known.Version}.satisfies(want)
+			sameRepository := aliased || known.Repository == want.Repository
+			return sameRepository && chartVersion{known.Name, known.Version}.satisfies(want)
 		})
 		switch {
 		case at >= 0:
@@ -138,7 +139,8 @@ func dependenciesIn(files fs.FS, folder string, names ...string) ([]chart.Depend
 	}
 	for _, name := range names {
 		found, err := readYAML[list](files, path.Join(folder, name))
-		if len(found.Dependencies) > 0 || err != nil && !errors.Is(err, fs.ErrNotExist) {
+		isUnreadable := err != nil && !errors.Is(err, fs.ErrNotExist)
+		if len(found.Dependencies) > 0 || isUnreadable {
 			return found.Dependencies, err
 		}
 	}

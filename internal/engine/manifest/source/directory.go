@@ -30,7 +30,8 @@ func (d Directory) Load(ctx context.Context) (*Artifact, error) {
 		if err != nil {
 			return nil, err
 		}
-		return &Artifact{FS: newTree(map[string][]byte{info.Name(): content}), File: info.Name(), Local: true, URL: address}, nil
+		tree := newTree(map[string][]byte{info.Name(): content})
+		return &Artifact{FS: tree, File: info.Name(), Local: true, URL: address}, nil
 	}
 	tree, err := openDirectory(ctx, d.Path)
 	if err != nil {
@@ -117,7 +118,8 @@ func (r *reader) entry(ctx context.Context, root *os.Root, name string, above []
 	case !utf8.ValidString(name):
 		err = errors.New("the name is not UTF-8")
 	case info.Mode().IsRegular():
-		return memfs.LazyFile(info.Size, sync.OnceValues(func() ([]byte, error) { return r.regular(name, info.Size()) }))
+		readOnce := sync.OnceValues(func() ([]byte, error) { return r.regular(name, info.Size()) })
+		return memfs.LazyFile(info.Size, readOnce)
 	case !info.IsDir():
 		err = errors.New("it is not a regular file")
 	case slices.ContainsFunc(above, func(other fs.FileInfo) bool { return os.SameFile(info, other) }):
@@ -164,7 +166,8 @@ func isWorkingFile(name string) bool {
 // is a ZIP archive that begins with the entry tfplan.
 func isSavedPlan(content []byte) bool {
 	const nameAt = 30 // in the header of an entry
-	return bytes.HasPrefix(content, []byte("PK\x03\x04")) && bytes.HasPrefix(content[min(nameAt, len(content)):], []byte("tfplan"))
+	isZIP := bytes.HasPrefix(content, []byte("PK\x03\x04"))
+	return isZIP && bytes.HasPrefix(content[min(nameAt, len(content)):], []byte("tfplan"))
 }
 
 // problem returns the error for a file that cannot be part of the source.
@@ -187,7 +190,9 @@ func (r *reader) leaves(name string) error {
 	if err != nil || unresolved != nil {
 		return errors.New(problem)
 	}
-	for above, steps := dir, r.dir; !isCheckout(above) && filepath.Dir(above) != above; {
+	above := dir
+	steps := r.dir
+	for !isCheckout(above) && filepath.Dir(above) != above {
 		above = filepath.Dir(above)
 		steps = filepath.Join(steps, "..")
 		if inside, err := filepath.Rel(above, target); err == nil && filepath.IsLocal(inside) {

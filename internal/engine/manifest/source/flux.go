@@ -49,7 +49,8 @@ const serviceLimit = 10 * time.Second
 // Load downloads and unpacks the archive, if it has the expected digest.
 func (f FluxArtifact) Load(ctx context.Context) (*Artifact, error) {
 	return loadOnce(ctx, f.Object+"@"+f.Revision+"@"+f.Digest, func() (*Artifact, error) {
-		archive, err := Downloader{Cache: f.Cache}.cached("flux "+f.Digest, func() ([]byte, error) { return f.fetch(ctx) })
+		downloader := Downloader{Cache: f.Cache}
+		archive, err := downloader.cached("flux "+f.Digest, func() ([]byte, error) { return f.fetch(ctx) })
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", f.Object, err)
 		}

@@ -57,8 +57,12 @@ func (a Downloader) repositoryAt(address string) (Git, error) {
 	user := at.User
 	at.User = nil
 	own := a.For(at.String())
-	if password, given := user.Password(); given && own.Username+own.Password+own.Token == "" {
-		own.URL, own.Username, own.Password = at.String(), user.Username(), password
+	password, hasPassword := user.Password()
+	blockHasLogin := own.Username+own.Password+own.Token != ""
+	if hasPassword && !blockHasLogin {
+		own.URL = at.String()
+		own.Username = user.Username()
+		own.Password = password
 		a.Registries = append(slices.Clip(a.Registries), own)
 	}
 	return Git{URL: at.String(), Access: a}, nil

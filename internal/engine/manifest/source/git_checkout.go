@@ -31,7 +31,7 @@ func (g Git) checkout(ctx context.Context, into *unpacker, folder string) error 
 		return err
 	}
 	var commit object.Commit
-	if objects.decode(g.commit(), &commit) != nil {
+	if err := objects.decode(g.commit(), &commit); err != nil {
 		return fmt.Errorf("%s is not a commit", g.pin.Digest)
 	}
 	tree := &object.Tree{}
@@ -60,7 +60,8 @@ func (w *worktree) folder(ctx context.Context, folder string, tree *object.Tree)
 			return err
 		}
 		name, err := entryName(relative(".", folder+"/"+entry.Name))
-		if err != nil || !strings.HasPrefix(name, relative(".", folder+"/")) || name == "." {
+		isInFolder := strings.HasPrefix(name, relative(".", folder+"/")) && name != "."
+		if err != nil || !isInFolder {
 			// The entry keeps a place in its folder, so that it is not left out in silence.
 			w.put(path.Join(folder, entry.Hash.String()),
 				w.refusal(fmt.Sprintf("%s/%.100s", folder, entry.Name), "has a name that is too long, or is not a valid path on "+

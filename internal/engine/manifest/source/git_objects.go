@@ -29,7 +29,8 @@ var errLarge = fmt.Errorf("the repository exceeds a limit: %d MiB packed, %d MiB
 
 // objects returns the objects of the commit, from the cache or from the server.
 func (g Git) objects(ctx context.Context) (*gitPack, error) {
-	stored, err := g.Access.Cache.cachedFile("git pack "+g.URL+"@"+g.pin.Digest, func(file *os.File) error { return g.download(ctx, file) })
+	key := "git pack " + g.URL + "@" + g.pin.Digest
+	stored, err := g.Access.Cache.cachedFile(key, func(file *os.File) error { return g.download(ctx, file) })
 	if err != nil {
 		return nil, err
 	}

@@ -45,7 +45,7 @@ func (r Registries) gitServer(ctx context.Context, address string) (gitServer, e
 func readRefs(from io.Reader) (*packp.AdvRefs, error) {
 	refs := packp.NewAdvRefs()
 	err := refs.Decode(io.LimitReader(from, maxRefs))
-	if errors.Is(err, packp.ErrEmptyAdvRefs) || err == nil && refs.IsEmpty() {
+	if errors.Is(err, packp.ErrEmptyAdvRefs) || (err == nil && refs.IsEmpty()) {
 		return nil, errors.New("the repository is empty")
 	}
 	return refs, err

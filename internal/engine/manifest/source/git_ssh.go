@@ -25,7 +25,8 @@ func sshURL(address string) (*url.URL, bool) {
 	}
 	user, rest, _ := strings.Cut(address, "@")
 	host, path, ok := strings.Cut(rest, ":")
-	return &url.URL{Scheme: sshScheme, User: url.User(user), Host: host, Path: path}, ok && !strings.Contains(address, "://")
+	isShortForm := ok && !strings.Contains(address, "://")
+	return &url.URL{Scheme: sshScheme, User: url.User(user), Host: host, Path: path}, isShortForm
 }
 
 // gitOverSSH runs git-upload-pack on the server.
@@ -114,7 +115,11 @@ func (s *gitOverSSH) close() {
 // files of the user.
 func (r Registry) sshConfig(at *url.URL, address string) (*ssh.ClientConfig, error) {
 	var missing []string
-	for _, needed := range []struct{ name, value string }{{"ssh_private_key", r.SSHPrivateKey}, {"ssh_known_hosts", r.SSHKnownHosts}} {
+	required := []struct{ name, value string }{
+		{"ssh_private_key", r.SSHPrivateKey},
+		{"ssh_known_hosts", r.SSHKnownHosts},
+	}
+	for _, needed := range required {
 		if needed.value == "" {
 			missing = append(missing, needed.name)
 		}

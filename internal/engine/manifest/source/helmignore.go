@@ -18,7 +18,9 @@ func ignoreRules(text string) (*ignore.Rules, error) {
 	rules := append(strings.Split(text, "\n"), defaultIgnoreRule)
 	for i, rule := range rules {
 		pattern := strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(rule), "!"), "/")
-		if nested := strings.TrimPrefix(pattern, "/"); strings.Contains(nested, "/") && !strings.HasPrefix(strings.TrimSpace(rule), "#") {
+		nested := strings.TrimPrefix(pattern, "/")
+		isComment := strings.HasPrefix(strings.TrimSpace(rule), "#")
+		if strings.Contains(nested, "/") && !isComment {
 			// Without any slash, Helm would only compare the last name of a path.
 			rules[i] = strings.Replace(rule, pattern, "/"+filepath.FromSlash(nested), 1)
 		}

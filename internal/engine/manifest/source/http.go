@@ -94,7 +94,8 @@ func (h HTTP) fetch(ctx context.Context) ([]byte, error) {
 	case digest == h.meant().Digest:
 		return content, nil
 	case h.Digest == "":
-		return nil, lost(h.pin, absent(fmt.Sprintf("the file has changed: expected digest %s, got %s", h.pin.Digest, digest)))
+		changed := absent(fmt.Sprintf("the file has changed: expected digest %s, got %s", h.pin.Digest, digest))
+		return nil, lost(h.pin, changed)
 	default:
 		return nil, fmt.Errorf("the file has changed: expected digest %s, got %s. To use the new file, set digest to %[2]s", h.Digest, digest)
 	}

@@ -39,11 +39,13 @@ type linked struct {
 // follow adds the target of a link at a path. through are the folders that were entered on the way.
 func (l linked) follow(at, link string, through []string) error {
 	target, ok := l.target(link)
-	if !ok || slices.Contains(through, target) || isBelow(link, target) {
+	isLoop := !ok || slices.Contains(through, target) || isBelow(link, target)
+	if isLoop {
 		return l.addFile(at, l.refusal(link, "is a link that points back to itself"))
 	}
 	if len(through) == maxLinks {
-		return l.addFile(at, l.refusal(link, fmt.Sprintf("is a link that is reached through more than %d others", maxLinks)))
+		reason := fmt.Sprintf("is a link that is reached through more than %d others", maxLinks)
+		return l.addFile(at, l.refusal(link, reason))
 	}
 	if content, isFile := l.own[target]; isFile {
 		return l.addFile(at, content)

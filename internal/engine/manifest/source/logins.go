@@ -27,7 +27,8 @@ func (a Downloader) withHelmLogin(repository string) Downloader {
 		return a
 	}
 	for _, entry := range helmRepositories() {
-		if entry.Password != "" && strings.TrimSuffix(plain(entry.URL), "/") == strings.TrimSuffix(plain(repository), "/") {
+		sameURL := strings.TrimSuffix(plain(entry.URL), "/") == strings.TrimSuffix(plain(repository), "/")
+		if entry.Password != "" && sameURL {
 			known.URL = repository
 			known.Username = entry.Username
 			known.Password = entry.Password

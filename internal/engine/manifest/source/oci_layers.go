@@ -90,7 +90,8 @@ func (l *layers) addFile(of ocispec.Descriptor, attached bool) error {
 
 // reserve counts a file against the limits, and refuses an empty or repeated name.
 func (l *layers) reserve(name string, size int64) error {
-	switch _, taken := l.files[name]; {
+	_, taken := l.files[name]
+	switch {
 	case name == ".":
 		return errors.New("the artifact has a file without a name")
 	case taken:
@@ -110,7 +111,8 @@ func contentLayers(all []ocispec.Descriptor, mediaType string) (archives, files 
 	var types []string
 	for _, of := range all {
 		types = append(types, of.MediaType)
-		switch isTar := strings.HasSuffix(of.MediaType, "tar+gzip") || strings.HasSuffix(of.MediaType, "tar.gzip"); {
+		isTar := strings.HasSuffix(of.MediaType, "tar+gzip") || strings.HasSuffix(of.MediaType, "tar.gzip")
+		switch {
 		case mediaType != "" && of.MediaType != mediaType:
 		case isTar, mediaType != "" && titleOf(of) == "":
 			archives = append(archives, of)
@@ -118,8 +120,9 @@ func contentLayers(all []ocispec.Descriptor, mediaType string) (archives, files 
 			files = append(files, of)
 		}
 	}
+	isUntitled := func(of ocispec.Descriptor) bool { return titleOf(of) == "" }
 	switch {
-	case len(archives) > 1 && slices.ContainsFunc(archives, func(of ocispec.Descriptor) bool { return titleOf(of) == "" }):
+	case len(archives) > 1 && slices.ContainsFunc(archives, isUntitled):
 		return nil, nil, fmt.Errorf("the artifact has %d archives, but only one can be used. Select it with media_type. Existing types: %s",
 			len(archives), cmp.Or(phrase.Listed(types), "none"))
 	case len(archives)+len(files) > 0:

@@ -103,14 +103,17 @@ type storedLogins struct {
 
 // Do sends a request without a body. While the registry refuses it, Do tries the next login, and finally none.
 func (s storedLogins) Do(req *http.Request) (*http.Response, error) {
-	search, cache := &loginSearch{stores: loginStores}, s.key.cache()
+	search := &loginSearch{stores: loginStores}
+	cache := s.key.cache()
 	var first statusError
 	for {
 		search.asked = false
-		resp, err := (&auth.Client{Client: s.client, Credential: search.next, Cache: cache}).Do(req)
+		client := &auth.Client{Client: s.client, Credential: search.next, Cache: cache}
+		resp, err := client.Do(req)
 		refusal := refusalIn(resp, err)
 		// Some registries tell anonymous users that a private repository does not exist.
-		hidden := search.ended && len(search.sent) > 0 && resp != nil && resp.StatusCode == http.StatusNotFound
+		anonymousAfterLogins := search.ended && len(search.sent) > 0
+		hidden := anonymousAfterLogins && resp != nil && resp.StatusCode == http.StatusNotFound
 		if refusal == 0 && !hidden {
 			if first != 0 && err == nil {
 				tokens.Store(s.key, cache)
@@ -121,9 +124,11 @@ func (s storedLogins) Do(req *http.Request) (*http.Response, error) {
 			_ = resp.Body.Close()
 		}
 		// The first attempt may have used a token from the cache instead of asking for a login.
-		if search.ended || !search.asked && first != 0 {
+		refusedAgainUnasked := !search.asked && first != 0
+		if search.ended || refusedAgainUnasked {
 			return nil, search.failure(cmp.Or(first, refusal), s.known)
 		}
-		first, cache = cmp.Or(first, refusal), auth.NewCache()
+		first = cmp.Or(first, refusal)
+		cache = auth.NewCache()
 	}
 }

@@ -54,7 +54,8 @@ func (r Registries) For(address string) Registry {
 	address = plain(address)
 	for _, registry := range r {
 		prefix := strings.TrimSuffix(plain(registry.URL), "/")
-		if (address == prefix || strings.HasPrefix(address, prefix+"/")) && len(prefix) >= longest {
+		matches := address == prefix || strings.HasPrefix(address, prefix+"/")
+		if matches && len(prefix) >= longest {
 			best = registry
 			longest = len(prefix)
 		}
@@ -73,7 +74,8 @@ func plain(address string) string {
 		}
 		at = parsed
 	}
-	at.User, at.Host = nil, hostOf(at)
+	at.User = nil
+	at.Host = hostOf(at)
 	return at.String()
 }
 
@@ -218,7 +220,8 @@ func (a Downloader) get(ctx context.Context, address, origin string, headers htt
 	if err != nil {
 		return nil, err
 	}
-	if resp.StatusCode != http.StatusOK && (headers.Get("If-None-Match") == "" || resp.StatusCode != http.StatusNotModified) {
+	isUnchanged := headers.Get("If-None-Match") != "" && resp.StatusCode == http.StatusNotModified
+	if resp.StatusCode != http.StatusOK && !isUnchanged {
 		_ = resp.Body.Close()
 		return nil, a.For(origin).failure(resp, loginAdvice)
 	}
@@ -280,7 +283,10 @@ func readBody(resp *http.Response, limit int64) ([]byte, error) {
 func sameHost(one, other string) bool {
 	a, errA := url.Parse(one)
 	b, errB := url.Parse(other)
-	return errA == nil && errB == nil && a.Scheme == b.Scheme && hostOf(a) == hostOf(b)
+	if errA != nil || errB != nil {
+		return false
+	}
+	return a.Scheme == b.Scheme && hostOf(a) == hostOf(b)
 }
 
 // withoutURL returns the cause of an error of a request, without its URL. Our messages already

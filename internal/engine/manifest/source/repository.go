@@ -93,7 +93,8 @@ func (c RepositoryChart) Load(ctx context.Context) (*Artifact, error) {
 	if err := c.Access.mayBeUnsigned(c.address(), c.Verify); err != nil {
 		return nil, fmt.Errorf("%s: %w", c, err)
 	}
-	return loadOnce(ctx, fmt.Sprintf("%s %s %q", c.Access.accepting(c.key()), c.pin.Revision, c.Verify), func() (*Artifact, error) {
+	key := fmt.Sprintf("%s %s %q", c.Access.accepting(c.key()), c.pin.Revision, c.Verify)
+	return loadOnce(ctx, key, func() (*Artifact, error) {
 		archive, err := c.verified(ctx)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c, err)
@@ -135,7 +136,9 @@ func (c RepositoryChart) artifact(ctx context.Context, archive []byte) (*Artifac
 		return nil, err
 	}
 	// The pin of a digest without a version has that digest as its revision.
-	if chart.Name != c.Name || c.pin.Revision != c.pin.Digest && !sameVersion(chart.Version, c.pin.Revision) {
+	pinHasVersion := c.pin.Revision != c.pin.Digest
+	isOtherVersion := pinHasVersion && !sameVersion(chart.Version, c.pin.Revision)
+	if chart.Name != c.Name || isOtherVersion {
 		return nil, fmt.Errorf("the downloaded file contains a different chart: %s %s", chart.Name, chart.Version)
 	}
 	return &Artifact{FS: tree, Chart: true, URL: c.address(), Revision: chart.Version}, nil
@@ -207,9 +210,10 @@ func (c RepositoryChart) fromRepository(ctx context.Context) ([]byte, error) {
 // mismatch returns the error for an archive whose digest is not that of the index. Its advice keeps the
 // digests that are accepted already.
 func (a Downloader) mismatch(expected, got string) error {
+	accepted := strings.Join(append(slices.Clip(a.AcceptedDigests), got), `", "`)
 	return fmt.Errorf("the downloaded file does not match the index of the repository: expected digest %s, got %s. "+
 		"If you trust this file, set accept_chart_digests beside source:\n\n  accept_chart_digests = [\"%s\"]\n\n"+
-		"Otherwise, tell the owners of the repository", expected, got, strings.Join(append(slices.Clip(a.AcceptedDigests), got), `", "`))
+		"Otherwise, tell the owners of the repository", expected, got, accepted)
 }
 
 // accepting returns a cache key that includes the accepted digests. So an archive that one component

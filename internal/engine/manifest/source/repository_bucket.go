@@ -83,14 +83,16 @@ func (a Downloader) askBucket(ctx context.Context, method, address, origin strin
 	if err != nil {
 		return nil, err
 	}
-	login := file.login(ctx, block.URL != "" || inOrigin && !a.forStranger)
+	namedByUser := block.URL != "" || (inOrigin && !a.forStranger)
+	login := file.login(ctx, namedByUser)
 	answer, err := file.ask(ctx, method, headers, login)
 	if err != nil {
 		return nil, err
 	}
 	if answer.isRefusal() && login.ofMachine {
 		// The role of a runner may have no permission for a public bucket.
-		if public, err := file.ask(ctx, method, headers, bucketLogin{}); err == nil && public.isSuccess() {
+		public, err := file.ask(ctx, method, headers, bucketLogin{})
+		if err == nil && public.isSuccess() {
 			answer = public
 		}
 	}
@@ -156,7 +158,8 @@ func endpointIn(setting, value, defaultScheme string) (*url.URL, error) {
 		value = defaultScheme + "://" + value
 	}
 	at, err := url.Parse(value)
-	if err != nil || !isWebURL(value) || at.Host == "" || at.User != nil || at.RawQuery != "" {
+	hasServer := err == nil && isWebURL(value) && at.Host != ""
+	if !hasServer || at.User != nil || at.RawQuery != "" {
 		return nil, fmt.Errorf("%s is not the address of a server. Set it to a URL such as https://storage.example.com:9000", setting)
 	}
 	return at, nil

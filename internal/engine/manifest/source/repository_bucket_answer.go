@@ -43,7 +43,8 @@ func readBucketAnswer(resp *http.Response) bucketAnswer {
 }
 
 func (a bucketAnswer) isSuccess() bool {
-	return a.StatusCode == http.StatusOK || a.StatusCode == http.StatusNotModified && a.Request.Header.Get("If-None-Match") != ""
+	isUnchanged := a.StatusCode == http.StatusNotModified && a.Request.Header.Get("If-None-Match") != ""
+	return a.StatusCode == http.StatusOK || isUnchanged
 }
 
 // isRefusal reports whether the server wants another login. Amazon refuses a session token with the status 400.

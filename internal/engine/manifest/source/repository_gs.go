@@ -29,7 +29,9 @@ func googleCloud() (cloud, error) {
 		return cloud{}, err
 	}
 	logIn := googleLogin
-	if host := server.Hostname(); server.String() != googleStorage && host != "localhost" && !net.ParseIP(host).IsLoopback() {
+	host := server.Hostname()
+	isThisMachine := host == "localhost" || net.ParseIP(host).IsLoopback()
+	if server.String() != googleStorage && !isThisMachine {
 		logIn = func(context.Context) bucketLogin {
 			return bucketLogin{missing: emulator + " names another machine, which does not get the Google login of this one. " +
 				"Unset the variable, or set token in a registry block of the provider"}
@@ -69,7 +71,8 @@ func googleLogin(ctx context.Context) bucketLogin {
 // googleToken gets a token with the key of a service account or, without one, with the default credentials.
 func googleToken(ctx context.Context, keyFile string) (*oauth2.Token, error) {
 	// For a service account, the library ignores the deadline of the context.
-	ctx = context.WithValue(ctx, oauth2.HTTPClient, &http.Client{Transport: retrying(http.DefaultTransport), Timeout: fetchTimeout})
+	client := &http.Client{Transport: retrying(http.DefaultTransport), Timeout: fetchTimeout}
+	ctx = context.WithValue(ctx, oauth2.HTTPClient, client)
 	if keyFile == "" {
 		found, err := google.DefaultTokenSource(ctx, googleScope)
 		if err != nil {

@@ -59,7 +59,8 @@ func (c RepositoryChart) entry(ctx context.Context, version string) (*repo.Chart
 func (x *index) choose(name, version string) (*repo.ChartVersion, error) {
 	entries, ok := x.Entries[name]
 	if !ok {
-		return nil, fmt.Errorf("the repository has no such chart; it has: %s", cmp.Or(phrase.Listed(slices.Sorted(maps.Keys(x.Entries))), "none"))
+		charts := slices.Sorted(maps.Keys(x.Entries))
+		return nil, fmt.Errorf("the repository has no such chart; it has: %s", cmp.Or(phrase.Listed(charts), "none"))
 	}
 	var versions repo.ChartVersions
 	for _, entry := range entries {
@@ -97,7 +98,8 @@ func (a Downloader) index(ctx context.Context, repository string) (*index, error
 		return nil, fmt.Errorf("reading index.yaml: %w", err)
 	}
 	parsed := &index{}
-	reduced, err := a.cached("versions, URLs and digests of "+digestOf(content), func() ([]byte, error) { return reduceIndex(content) })
+	key := "versions, URLs and digests of " + digestOf(content)
+	reduced, err := a.cached(key, func() ([]byte, error) { return reduceIndex(content) })
 	if err == nil {
 		err = json.Unmarshal(reduced, parsed)
 	}

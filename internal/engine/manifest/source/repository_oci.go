@@ -34,7 +34,8 @@ func (c RepositoryChart) inRegistry(ctx context.Context) (version, digest string
 		return "", "", err
 	}
 	tag := strings.ReplaceAll(c.wanted(), "+", "_")
-	if !isExact(c.wanted()) && (c.Version != "" || c.Installed == "") {
+	staysOnInstalled := c.Version == "" && c.Installed != ""
+	if !isExact(c.wanted()) && !staysOnInstalled {
 		if tag, err = newestTag(ctx, repository, c.wanted()); err != nil {
 			return "", "", err
 		}
@@ -74,8 +75,9 @@ func (a Downloader) layerAt(ctx context.Context, address string, mediaTypes ...s
 		return nil, err
 	}
 	for _, mediaType := range mediaTypes {
-		if at := slices.IndexFunc(manifest.Layers, func(of ocispec.Descriptor) bool { return of.MediaType == mediaType }); at >= 0 {
-			return layer(ctx, repository, manifest.Layers[at])
+		hasType := func(of ocispec.Descriptor) bool { return of.MediaType == mediaType }
+		if i := slices.IndexFunc(manifest.Layers, hasType); i >= 0 {
+			return layer(ctx, repository, manifest.Layers[i])
 		}
 	}
 	return nil, errNoLayer

@@ -99,7 +99,8 @@ func hasSigned(key crypto.PublicKey, text, signature []byte) bool {
 			return rsa.VerifyPKCS1v15(key, hash, sum, signature) == nil
 		case ed25519.PublicKey:
 			return ed25519.Verify(key, text, signature) ||
-				hash == crypto.SHA512 && ed25519.VerifyWithOptions(key, sum, signature, &ed25519.Options{Hash: hash}) == nil
+				(hash == crypto.SHA512 &&
+					ed25519.VerifyWithOptions(key, sum, signature, &ed25519.Options{Hash: hash}) == nil)
 		}
 		return false
 	})

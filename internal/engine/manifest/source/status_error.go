@@ -31,7 +31,8 @@ const (
 // failure returns the error for a response without success. If the server asks for a login, the error says
 // what the request had. advice says how to configure a login.
 func (r Registry) failure(resp *http.Response, advice string) error {
-	status, sent := statusError(resp.StatusCode), resp.Request.Header.Get("Authorization")
+	status := statusError(resp.StatusCode)
+	sent := resp.Request.Header.Get("Authorization")
 	switch {
 	case refusalIn(resp, nil) == 0:
 		return status

@@ -34,8 +34,10 @@ func newest(names []string, constraint string) (string, error) {
 		if err != nil || !allowed.Check(version) {
 			continue
 		}
+		isHigher := highest == nil || version.GreaterThan(highest)
 		// Beside 1.1.0, the tag 1.1 usually moves from release to release.
-		if highest == nil || version.GreaterThan(highest) || version.Equal(highest) && isExact(name) && !isExact(best) {
+		isMoreExact := !isHigher && version.Equal(highest) && isExact(name) && !isExact(best)
+		if isHigher || isMoreExact {
 			best = name
 			highest = version
 		}
@@ -60,6 +62,7 @@ var buildNumber = regexp.MustCompile(`^\d+($|[-+_])`)
 // newestRelease is like [newest], but for tags. It skips build numbers, unless the range is exactly
 // that tag.
 func newestRelease(tags []string, constraint string) (string, error) {
-	return newest(slices.DeleteFunc(slices.Clone(tags),
-		func(tag string) bool { return tag != constraint && buildNumber.MatchString(tag) }), constraint)
+	isBuildNumber := func(tag string) bool { return tag != constraint && buildNumber.MatchString(tag) }
+	releases := slices.DeleteFunc(slices.Clone(tags), isBuildNumber)
+	return newest(releases, constraint)
 }

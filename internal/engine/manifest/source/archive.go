@@ -22,6 +22,7 @@ import (
 // tree, are errors for whoever opens them.
 func unpack(ctx context.Context, archive io.Reader) (map[string]memfs.Node, error) {
 	buffered := bufio.NewReader(archive)
+	// These two bytes begin every gzip file.
 	if magic, _ := buffered.Peek(2); string(magic) != "\x1f\x8b" {
 		return nil, errors.New("the file is not a gzipped tar archive (.tgz)")
 	}
@@ -30,10 +31,14 @@ func unpack(ctx context.Context, archive io.Reader) (map[string]memfs.Node, erro
 		return nil, fmt.Errorf("the archive cannot be unpacked: %w", err)
 	}
 	defer unzipped.Close()
+
+	// A small archive can unpack to gigabytes of headers, which the tar reader consumes by itself. So the stream
+	// has a budget. It grows with each entry by what that entry may need.
 	errHeaders := fmt.Errorf("its headers have more than %d MiB", maxHeaders>>20)
-	limited := &bounded{Reader: unzipped, left: maxHeaders, excess: errHeaders}
+	limited := &bounded{Reader: unzipped, remaining: maxHeaders, errExceeded: errHeaders}
 	u := newUnpacker("the archive")
 	u.tar = tar.NewReader(limited)
+
 	for {
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -45,17 +50,21 @@ func unpack(ctx context.Context, archive io.Reader) (map[string]memfs.Node, erro
 		if err != nil {
 			return nil, fmt.Errorf("the archive cannot be unpacked: %w", err)
 		}
+
+		// The size of the content has its own limit, which addRegularFile checks.
 		if header.Typeflag == tar.TypeReg {
-			limited.left += min(header.Size, maxArchive)
+			limited.remaining += min(header.Size, maxArchive)
 		}
+		// A global header does not count as an entry. If it added to the budget, their number would have no limit.
 		if header.Typeflag != tar.TypeXGlobalHeader {
-			limited.left += usualHeader
+			limited.remaining += usualHeader
 		}
-		if err := u.entry(header); err != nil {
+		if err := u.addTarEntry(header); err != nil {
 			return nil, err
 		}
 	}
-	if err := u.resolve(); err != nil {
+
+	if err := u.resolveLinks(); err != nil {
 		return nil, err
 	}
 	return u.files, checkTree(u.files)
@@ -74,17 +83,17 @@ const (
 // bounded is a reader that returns an error after the given number of bytes.
 type bounded struct {
 	io.Reader
-	left int64
-	// excess is the error.
-	excess error
+	remaining int64
+	// errExceeded is what Read returns once more than the allowed bytes have arrived.
+	errExceeded error
 }
 
 // Read implements [io.Reader].
 func (b *bounded) Read(into []byte) (int, error) {
 	n, err := b.Reader.Read(into)
-	b.left -= int64(n)
-	if b.left < 0 {
-		return 0, b.excess
+	b.remaining -= int64(n)
+	if b.remaining < 0 {
+		return 0, b.errExceeded
 	}
 	return n, err
 }
@@ -112,21 +121,25 @@ func (u *unpacker) countEntry() error {
 	return nil
 }
 
-// put adds a file in the place of an earlier entry with its name.
+// put adds a file. It replaces an earlier file or link with the same name, as tar does.
 func (u *unpacker) put(name string, file memfs.Node) {
 	delete(u.links, name)
 	u.files[name] = file
 }
 
-// refusal returns an entry that cannot be opened.
-func (u *unpacker) refusal(name, reason string) memfs.Node {
+// refusedEntry returns an entry that fails with the reason when it is opened. So it only stops a component that
+// reads it.
+func (u *unpacker) refusedEntry(name, reason string) memfs.Node {
 	return memfs.Refused(fmt.Errorf("%q in %s %s", name, u.what, reason))
 }
 
-func (u *unpacker) entry(header *tar.Header) error {
+// addTarEntry adds the current entry of the tar reader.
+func (u *unpacker) addTarEntry(header *tar.Header) error {
 	if header.Typeflag == tar.TypeXGlobalHeader {
+		// This is no file, but a note on the whole archive, such as the commit of `git archive`.
 		return nil
 	}
+
 	name, err := entryName(header.Name)
 	if err != nil {
 		return err
@@ -135,30 +148,34 @@ func (u *unpacker) entry(header *tar.Header) error {
 		return err
 	}
 	if header.Typeflag == tar.TypeDir {
+		// Folders follow from the paths of their files.
 		return nil
 	}
 	if name == "." {
 		return fmt.Errorf("%q in the archive is not a file name", header.Name)
 	}
+
 	switch header.Typeflag {
 	case tar.TypeReg:
-		return u.regular(name, header.Size, u.tar)
+		return u.addRegularFile(name, header.Size, u.tar)
 	case tar.TypeSymlink:
-		u.link(name, path.Dir(name), header.Linkname)
+		u.addLink(name, path.Dir(name), header.Linkname)
 	case tar.TypeLink:
-		u.link(name, ".", header.Linkname)
+		u.addLink(name, ".", header.Linkname)
 	default:
-		u.put(name, u.refusal(name, "is not a regular file"))
+		// For example, the entry is a device or a named pipe.
+		u.put(name, u.refusedEntry(name, "is not a regular file"))
 	}
 	return nil
 }
 
-// regular reads a file. The readers of tar and zip return no more than the announced size.
-func (u *unpacker) regular(name string, size int64, from io.Reader) error {
+// addRegularFile reads a file. The readers of tar and zip return no more than the announced size.
+func (u *unpacker) addRegularFile(name string, size int64, from io.Reader) error {
 	if size < 0 || size > maxArchive-u.size {
 		return tooLarge(u.what, maxArchive)
 	}
 	u.size += size
+
 	content, err := io.ReadAll(from)
 	if err != nil {
 		return fmt.Errorf("the archive cannot be unpacked: %s: %w", name, err)
@@ -167,26 +184,30 @@ func (u *unpacker) regular(name string, size int64, from io.Reader) error {
 	return nil
 }
 
-// link records the target of a link, as a path in the tree. from is the folder to which the target
+// addLink records the target of a link, as a path in the tree. from is the folder to which the target
 // is relative: the folder of a symbolic link, or the root of the archive for a hard link.
-func (u *unpacker) link(name, from, to string) {
+func (u *unpacker) addLink(name, from, to string) {
 	target := path.Clean(strings.ReplaceAll(to, `\`, "/"))
 	if !path.IsAbs(target) {
 		target = path.Join(from, target)
 	}
 	if !fs.ValidPath(target) {
-		u.put(name, u.refusal(name, fmt.Sprintf("is a link to %q, which is outside %s", to, u.what)))
+		// The target is absolute, or leaves the root with "..".
+		u.put(name, u.refusedEntry(name, fmt.Sprintf("is a link to %q, which is outside %s", to, u.what)))
 		return
 	}
+
 	delete(u.files, name)
 	u.links[name] = target
 }
 
-// entryName returns the path of an entry in the tree.
+// entryName returns the path of an entry in the tree, or an error if it leads outside. Windows paths count, too.
 func entryName(name string) (string, error) {
 	if len(name) > maxName {
-		return "", fmt.Errorf("the name %q… in the archive has %d bytes, but can have at most %d", name[:50], len(name), maxName)
+		return "", fmt.Errorf("the name %q… in the archive has %d bytes, but can have at most %d",
+			name[:50], len(name), maxName)
 	}
+
 	slashed := strings.ReplaceAll(name, `\`, "/")
 	clean := path.Clean(slashed)
 	hasDriveLetter := len(slashed) > 1 && slashed[1] == ':'
@@ -208,8 +229,8 @@ func checkTree(files map[string]memfs.Node) error {
 	return nil
 }
 
-// withoutBase removes the common top-level folder from the paths of a packaged chart.
-func withoutBase(files map[string]memfs.Node) (map[string]memfs.Node, error) {
+// stripChartFolder removes the common top-level folder from the paths of a packaged chart.
+func stripChartFolder(files map[string]memfs.Node) (map[string]memfs.Node, error) {
 	inner := make(map[string]memfs.Node, len(files))
 	base := ""
 	for name, content := range files {

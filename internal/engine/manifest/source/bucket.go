@@ -42,11 +42,11 @@ const (
 
 // String returns the URL of the folder, for messages.
 func (b Bucket) String() string {
-	return strings.TrimSuffix(strings.TrimSuffix(b.Endpoint, "/")+"/"+b.Name+"/"+b.folder(), "/")
+	return strings.TrimSuffix(strings.TrimSuffix(b.Endpoint, "/")+"/"+b.Name+"/"+b.keyPrefix(), "/")
 }
 
-// folder returns the common prefix of the keys.
-func (b Bucket) folder() string {
+// keyPrefix returns the common prefix of the keys: the folder with a final slash, or nothing for the whole bucket.
+func (b Bucket) keyPrefix() string {
 	if folder := strings.Trim(b.Prefix, "/"); folder != "" {
 		return folder + "/"
 	}
@@ -70,7 +70,7 @@ func (b Bucket) At(pin Pin) Source {
 
 // Resolve lists the files. The digest of the pin derives from their names and ETags.
 func (b Bucket) Resolve(ctx context.Context) (Pin, error) {
-	_, listed, err := b.open(ctx, amazonS3.MatchString(b.Endpoint))
+	_, listed, err := b.logInAndList(ctx, amazonS3.MatchString(b.Endpoint))
 	if err != nil {
 		return Pin{}, fmt.Errorf("%s: %w", b, err)
 	}
@@ -81,12 +81,14 @@ func (b Bucket) Resolve(ctx context.Context) (Pin, error) {
 // Load downloads the files of the pin.
 func (b Bucket) Load(ctx context.Context) (*Artifact, error) {
 	if b.pin.Digest == "" {
+		// No plan has fixed the content, so use the current files.
 		pin, err := b.Resolve(ctx)
 		if err != nil {
 			return nil, err
 		}
 		return b.At(pin).Load(ctx)
 	}
+
 	key := b.String() + "@" + b.pin.Digest
 	return loadOnce(ctx, key, func() (*Artifact, error) {
 		files, err := b.Access.cachedFiles(key, func() (map[string][]byte, error) { return b.fetch(ctx) })
@@ -97,8 +99,8 @@ func (b Bucket) Load(ctx context.Context) (*Artifact, error) {
 	})
 }
 
-// client returns a client for the server.
-func (b Bucket) client(login *credentials.Credentials) (*minio.Client, error) {
+// newClient returns a client for the server.
+func (b Bucket) newClient(login *credentials.Credentials) (*minio.Client, error) {
 	endpoint, err := url.Parse(b.Endpoint)
 	if err != nil {
 		return nil, errors.New("the endpoint is not a valid URL")
@@ -107,6 +109,7 @@ func (b Bucket) client(login *credentials.Credentials) (*minio.Client, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	client, err := minio.New(endpoint.Host, &minio.Options{
 		Creds:      login,
 		Secure:     endpoint.Scheme == "https",
@@ -134,7 +137,7 @@ func (u uncompressed) RoundTrip(req *http.Request) (*http.Response, error) {
 // maxPage is the maximum size of a page of a list, which has a thousand names.
 const maxPage = 4 << 20
 
-var errAnswer = fmt.Errorf("the response of the server is larger than %d MiB", maxPage>>20)
+var errResponseTooLarge = fmt.Errorf("the response of the server is larger than %d MiB", maxPage>>20)
 
 // boundedAnswers limits the size of all responses except files, which are read up to their size.
 // Without it, the client would read responses of any size into memory.
@@ -143,8 +146,9 @@ type boundedAnswers struct{ next http.RoundTripper }
 // RoundTrip implements [http.RoundTripper].
 func (b boundedAnswers) RoundTrip(req *http.Request) (*http.Response, error) {
 	resp, err := b.next.RoundTrip(req)
+	// The request for a file has no query, unlike those for a list or for the region of the bucket.
 	if err == nil && (resp.StatusCode != http.StatusOK || req.URL.RawQuery != "") {
-		resp.Body = boundedBody{&bounded{Reader: resp.Body, left: maxPage, excess: errAnswer}, resp.Body}
+		resp.Body = boundedBody{&bounded{Reader: resp.Body, remaining: maxPage, errExceeded: errResponseTooLarge}, resp.Body}
 	}
 	return resp, err
 }
@@ -154,18 +158,20 @@ type boundedBody struct {
 	io.Closer
 }
 
-// list returns the files. It checks all names before anything is downloaded.
+// list returns the files of the folder. It checks their names and the limits before anything is downloaded.
 func (b Bucket) list(ctx context.Context, client *minio.Client) ([]minio.ObjectInfo, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
+
 	var files []minio.ObjectInfo
 	var names []string
 	size := int64(0)
 	count := 0
-	for object := range client.ListObjects(ctx, b.Name, minio.ListObjectsOptions{Prefix: b.folder(), Recursive: true}) {
+	for object := range client.ListObjects(ctx, b.Name, minio.ListObjectsOptions{Prefix: b.keyPrefix(), Recursive: true}) {
 		if object.Err != nil {
 			return nil, b.explain(object.Err)
 		}
+
 		count++
 		if count > maxFiles {
 			return nil, tooMany("the bucket", maxFiles)
@@ -174,16 +180,18 @@ func (b Bucket) list(ctx context.Context, client *minio.Client) ([]minio.ObjectI
 		if size > maxBytes {
 			return nil, tooLarge("the bucket", maxBytes)
 		}
+
 		if strings.HasSuffix(object.Key, "/") {
 			// Some tools keep a folder as an object without content.
 			continue
 		}
 		files = append(files, object)
-		names = append(names, strings.TrimPrefix(object.Key, b.folder()))
+		names = append(names, strings.TrimPrefix(object.Key, b.keyPrefix()))
 	}
 	if len(files) == 0 {
 		return nil, errors.New("the bucket or folder contains no files")
 	}
+
 	slices.Sort(names)
 	var problems []error
 	for _, problem := range NameProblems(names) {
@@ -204,24 +212,27 @@ func digestOfList(files []minio.ObjectInfo) string {
 
 // fetch downloads all files of the pin.
 func (b Bucket) fetch(ctx context.Context) (map[string][]byte, error) {
-	client, listed, err := b.open(ctx, amazonS3.MatchString(b.Endpoint))
+	client, listed, err := b.logInAndList(ctx, amazonS3.MatchString(b.Endpoint))
 	if err != nil {
 		return nil, err
 	}
 	if digestOfList(listed) != b.pin.Digest {
+		// Somebody has changed the bucket since the plan listed it.
 		return nil, errMoved
 	}
+
 	download := func(ctx context.Context, file minio.ObjectInfo) ([]byte, error) {
-		content, err := b.file(ctx, client, file)
+		content, err := b.downloadFile(ctx, client, file)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", file.Key, err)
 		}
 		return content, nil
 	}
 	contents, err := parallel.Map(ctx, bucketWorkers, listed, download)
+
 	files := make(map[string][]byte, len(listed))
 	for i, file := range listed {
-		files[strings.TrimPrefix(file.Key, b.folder())] = contents[i]
+		files[strings.TrimPrefix(file.Key, b.keyPrefix())] = contents[i]
 	}
 	return files, err
 }
@@ -229,10 +240,11 @@ func (b Bucket) fetch(ctx context.Context) (map[string][]byte, error) {
 // errMoved means that the files of a bucket have changed since they were listed.
 var errMoved = errors.New("its files have changed in the meantime, and the previous ones are no longer available. Run terraform plan again")
 
-// file downloads one file, if it has not changed since it was listed.
-func (b Bucket) file(ctx context.Context, client *minio.Client, listed minio.ObjectInfo) ([]byte, error) {
+// downloadFile downloads one file, if it has not changed since it was listed.
+func (b Bucket) downloadFile(ctx context.Context, client *minio.Client, listed minio.ObjectInfo) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
+
 	body, now, _, err := minio.Core{Client: client}.GetObject(ctx, b.Name, listed.Key, minio.GetObjectOptions{})
 	if err != nil {
 		return nil, b.explain(err)
@@ -241,6 +253,8 @@ func (b Bucket) file(ctx context.Context, client *minio.Client, listed minio.Obj
 	if now.ETag != listed.ETag {
 		return nil, errMoved
 	}
+
+	// One more byte is allowed, to notice a body that is longer than the list has said.
 	content, err := io.ReadAll(io.LimitReader(body, listed.Size+1))
 	if err == nil && int64(len(content)) != listed.Size {
 		err = fmt.Errorf("expected %d bytes", listed.Size)
@@ -258,11 +272,13 @@ func (b Bucket) explain(err error) error {
 	case answer.Code == minio.NoSuchBucket:
 		return fmt.Errorf("the server has no bucket %s", b.Name)
 	case answer.Code == minio.NoSuchKey:
+		// The file was in the list, so it has been deleted since.
 		return errMoved
 	case answer.StatusCode == http.StatusUnauthorized, answer.StatusCode == http.StatusForbidden:
 		return deniedError{status: answer.StatusCode, code: answer.Code}
 	case answer.StatusCode != 0:
 		return fmt.Errorf("the server returned %d %s: %s", answer.StatusCode, answer.Code, answer.Message)
 	}
+	// Without a status, the error is not the server's. For example, the connection has failed.
 	return withoutURL(err)
 }

@@ -13,13 +13,12 @@ import (
 // maxCache is the maximum size of a cache on disk, in bytes.
 const maxCache = 2 << 30
 
-// Cache stores downloads on disk, so that a plan and its apply download them only once, and work if
-// the server is temporarily unavailable. Errors of the disk are ignored, because the cache only
-// saves time. Several processes can use the same folder. A nil cache is empty.
+// Cache stores downloads on disk, so that a plan and its apply download them only once, and work if the server is
+// temporarily unavailable. Errors of the disk are ignored, because the cache only saves time. Several processes
+// can use the same folder. A nil cache is empty.
 //
-// Fetched files are kept on disk under their digest, with at most 2 GiB, so that plan and apply
-// fetch them once. If the digest is not known yet, the provider asks the server with the ETag. So
-// the server checks the credentials each time.
+// Files are kept under their digest, with at most 2 GiB in total. If the digest is not known yet, the provider
+// asks the server with the ETag. So the server checks the credentials each time.
 type Cache struct {
 	dir   string
 	limit int64
@@ -41,6 +40,7 @@ func (c *Cache) Get(key string) ([]byte, bool) {
 		return nil, false
 	}
 	defer stored.file.Close()
+
 	content := make([]byte, stored.Size())
 	_, err = io.ReadFull(stored, content)
 	return content, err == nil
@@ -49,15 +49,18 @@ func (c *Cache) Get(key string) ([]byte, bool) {
 // Put stores content under a key. If the cache is too large, Put deletes the least recently used
 // content.
 func (c *Cache) Put(key string, content []byte) {
+	// A single large download must not push most others out of the cache.
 	if c == nil || int64(len(content)) > c.limit/4 {
 		return
 	}
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return
 	}
-	name, err := c.sealed(func(file *os.File) error { _, err := file.Write(content); return err })
+
+	// The file gets its name only when it is complete, so other processes never read a part of it.
+	name, err := c.writeSealed(func(file *os.File) error { _, err := file.Write(content); return err })
 	if err == nil {
-		err = os.Rename(name, c.file(key))
+		err = os.Rename(name, c.pathOf(key))
 	}
 	if err != nil {
 		_ = os.Remove(name)
@@ -65,16 +68,20 @@ func (c *Cache) Put(key string, content []byte) {
 	c.trim()
 }
 
-func (c *Cache) file(key string) string {
+// pathOf returns the file for a key. Keys contain URLs, so they cannot be file names themselves.
+func (c *Cache) pathOf(key string) string {
 	sum := sha256.Sum256([]byte(key))
 	return filepath.Join(c.dir, hex.EncodeToString(sum[:]))
 }
 
+// trim deletes the least recently used files until the cache is within its limit. Each use sets the modification
+// time.
 func (c *Cache) trim() {
 	entries, err := os.ReadDir(c.dir)
 	if err != nil {
 		return
 	}
+
 	var files []fs.FileInfo
 	var size int64
 	for _, entry := range entries {
@@ -84,6 +91,7 @@ func (c *Cache) trim() {
 			size += info.Size()
 		}
 	}
+
 	slices.SortFunc(files, func(a, b fs.FileInfo) int { return a.ModTime().Compare(b.ModTime()) })
 	for _, file := range files {
 		if size <= c.limit {

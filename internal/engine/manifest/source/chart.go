@@ -31,6 +31,7 @@ func (h HelmChart) Load(ctx context.Context) (*Artifact, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	chart, err := readMetadata(tree, ".")
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%q is not a Helm chart: it has no Chart.yaml", h.Path)
@@ -38,7 +39,15 @@ func (h HelmChart) Load(ctx context.Context) (*Artifact, error) {
 	if err != nil {
 		return nil, fmt.Errorf("chart %q: %w", h.Path, err)
 	}
-	return &Artifact{FS: tree, Chart: true, Local: true, LocalChart: h.Path, URL: "chart " + filepath.ToSlash(h.Path), Revision: chart.Version}, nil
+
+	return &Artifact{
+		FS:         tree,
+		Chart:      true,
+		Local:      true,
+		LocalChart: h.Path,
+		URL:        "chart " + filepath.ToSlash(h.Path),
+		Revision:   chart.Version,
+	}, nil
 }
 
 // chartVersion is what identifies a chart in its Chart.yaml.
@@ -62,6 +71,7 @@ func readYAML[T any](files fs.FS, name string) (content T, err error) {
 	return content, nil
 }
 
+// read returns the files of the chart's directory or archive.
 func (h HelmChart) read(ctx context.Context) (*memfs.FS, error) {
 	info, err := os.Stat(LocalPath(h.Path))
 	switch {
@@ -74,6 +84,8 @@ func (h HelmChart) read(ctx context.Context) (*memfs.FS, error) {
 	case info.IsDir():
 		return openDirectory(ctx, h.Path)
 	}
+
+	// The path names a file, which must be an archive.
 	opened, err := os.Open(LocalPath(h.Path))
 	if err != nil {
 		return nil, fmt.Errorf("chart %q cannot be read: %w", h.Path, withoutPath(err))
@@ -93,7 +105,7 @@ func unpackChart(ctx context.Context, archive io.Reader) (map[string]memfs.Node,
 	if err != nil {
 		return nil, err
 	}
-	files, err = withoutBase(files)
+	files, err = stripChartFolder(files)
 	delete(files, ignore.HelmIgnore)
 	return files, err
 }
@@ -108,6 +120,7 @@ func isHelmPackage(archive []byte) bool {
 func chartFiles(from *Artifact, folder string) ([]string, error) {
 	text, err := fs.ReadFile(from.FS, path.Join(folder, ignore.HelmIgnore))
 	if from.Packaged || errors.Is(err, fs.ErrNotExist) {
+		// Only Helm's default rule applies. In a package, `helm package` has already applied .helmignore.
 		text = nil
 		err = nil
 	}
@@ -118,7 +131,9 @@ func chartFiles(from *Artifact, folder string) ([]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path.Join(folder, ignore.HelmIgnore), err)
 	}
-	// The rules only ask whether something is a folder. A refused link may stand for one.
+
+	// The rules only ask whether something is a folder. An entry that cannot be opened, such as a link that leaves
+	// the source, counts as one. So a rule such as "docs/" can ignore it.
 	aFile := memfs.File(nil)
 	aFolder := memfs.Tree(nil)
 	return listFiles(from.FS, folder, func(name string, entry fs.DirEntry) bool {

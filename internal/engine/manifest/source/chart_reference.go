@@ -21,7 +21,10 @@ func (r ChartReference) Source() Source {
 	r.Repository = strings.TrimSpace(r.Repository)
 	r.Name = strings.TrimSpace(r.Name)
 	r.Version = strings.TrimSpace(r.Version)
+
 	from, err := r.locate()
+	// Only a chart in a repository or a registry has its signature checked, and verify must not be ignored
+	// silently.
 	_, inRepository := from.(RepositoryChart)
 	if err == nil && !inRepository && r.Verify != (Verify{}) {
 		err = fmt.Errorf("verify requires a chart in a repository, but %q is a local chart or an archive. "+
@@ -33,66 +36,80 @@ func (r ChartReference) Source() Source {
 	return from
 }
 
+// locate chooses the kind of source (rules-sources.md, "Chart references"). The order matters: a URL in the name
+// wins over the repository, and a repository with a URL wins over local paths.
 func (r ChartReference) locate() (Source, error) {
+	// A plain name is one such as "cache", unlike "./cache" or "team/cache".
 	isPlain := !strings.ContainsAny(r.Name, `/\`) && !strings.HasPrefix(r.Name, ".")
 	hasIndex := isWebURL(r.Repository) || IsBucketURL(r.Repository)
 	isRegistry := strings.HasPrefix(r.Repository, ociScheme)
 	isUntaggedInRegistry := isRegistry && !tagOrDigest.MatchString(r.Name)
+
 	switch {
 	case strings.HasPrefix(r.Name, ociScheme):
-		return r.inRegistry(r.Name)
+		return r.parseOCIReference(r.Name)
 	case isWebURL(r.Name), IsBucketURL(r.Name):
+		// The name is the URL of an archive.
 		return HTTP{URL: r.Name, Chart: true}, nil
 	case isPlain && (hasIndex || isUntaggedInRegistry):
-		// Helm prefers a folder with the name of the chart. A stray folder must not replace what is deployed.
-		return r.in(r.Repository, r.Name), nil
+		// Helm would prefer a local folder with the name of the chart. But a stray folder must not replace what is
+		// deployed.
+		return r.chartIn(r.Repository, r.Name), nil
 	case isRegistry:
-		return r.inRegistry(strings.TrimSuffix(r.Repository, "/") + "/" + r.Name)
+		// The name has a further path, a tag or a digest, as in "team/cache:1.4.2".
+		return r.parseOCIReference(strings.TrimSuffix(r.Repository, "/") + "/" + r.Name)
 	case isPlain && r.Repository != "":
-		return r.onThisMachine(r.Repository + "/" + r.Name)
+		// The repository is no URL, but a folder such as "./charts", or a name from `helm repo add`.
+		return r.locateOnThisMachine(r.Repository + "/" + r.Name)
 	}
-	return r.onThisMachine(r.Name)
+	return r.locateOnThisMachine(r.Name)
 }
 
 func isWebURL(text string) bool {
 	return strings.HasPrefix(text, "https://") || strings.HasPrefix(text, "http://")
 }
 
-func (r ChartReference) in(repository, name string) RepositoryChart {
+func (r ChartReference) chartIn(repository, name string) RepositoryChart {
 	return RepositoryChart{Repository: repository, Name: name, Version: r.Version, Verify: r.Verify}
 }
 
-// inRegistry reads "oci://host/path/name", which may end with ":version", "@digest" or both.
-func (r ChartReference) inRegistry(address string) (Source, error) {
+// parseOCIReference reads "oci://host/path/name", which may end with ":version", "@digest" or both.
+func (r ChartReference) parseOCIReference(address string) (Source, error) {
 	last := strings.LastIndex(address, "/")
 	name, digest, _ := strings.Cut(address[last+1:], "@")
 	name, tag, _ := strings.Cut(name, ":")
+	// In "oci://host", the last slash is that of the scheme.
 	if last < len(ociScheme) || name == "" {
 		return nil, fmt.Errorf("%q does not name a chart. Add its name, as in oci://registry.example.com/charts/NAME", address)
 	}
-	chart := r.in(address[:last], name)
+
+	chart := r.chartIn(address[:last], name)
 	chart.Digest = digest
+	// A tag cannot contain "+", so Helm writes "_" instead.
 	if version := strings.ReplaceAll(tag, "_", "+"); version != "" {
 		if r.Version != "" && r.Version != version {
-			return nil, fmt.Errorf("%q has the version %s, but version is %q. Remove one of them", address, version, r.Version)
+			return nil, fmt.Errorf("%q has the version %s, but version is %q. Remove one of them",
+				address, version, r.Version)
 		}
 		chart.Version = version
 	}
 	return chart, nil
 }
 
-// onThisMachine reads a path, or else "repository/chart" with a repository of `helm repo add`.
-func (r ChartReference) onThisMachine(name string) (Source, error) {
+// locateOnThisMachine reads a path, or else "repository/chart" with a repository of `helm repo add`.
+func (r ChartReference) locateOnThisMachine(name string) (Source, error) {
+	// As in Helm, "/charts/cache" and "./cache" are paths even if they do not exist.
 	_, statErr := os.Stat(name)
 	if statErr == nil || filepath.IsAbs(LocalPath(name)) || strings.HasPrefix(name, ".") {
 		return HelmChart{Path: name}, nil
 	}
+
 	alias, chart, hasAlias := strings.Cut(name, "/")
 	if !hasAlias {
 		return nil, fmt.Errorf("chart %q has no repository, and no local chart has this path. Set repository, or correct the path", name)
 	}
 	if address, err := repositoryURL("@" + alias); err == nil {
-		return r.in(address, chart), nil
+		return r.chartIn(address, chart), nil
 	}
 	return nil, fmt.Errorf("chart %q is not a local chart, and Helm has no repository %q on this machine. "+
 		"Set repository to a URL that begins with https:// or oci://, or run `helm repo add %[2]s URL`", name, alias)

@@ -45,7 +45,7 @@ func publicKey(t *testing.T, signer crypto.Signer) string {
 // sign signs an artifact as cosign does.
 func sign(t *testing.T, known Registries, address, digest string, signatures ...registry.Signature) {
 	t.Helper()
-	repository, err := known.repository(address)
+	repository, err := known.ociRepository(address)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,6 +25,8 @@ type subchart struct {
 	at string
 }
 
+// satisfies reports whether a chart has the name of a dependency, and a version in its range. Without a range, any
+// version will do.
 func (c chartVersion) satisfies(want chart.Dependency) bool {
 	return c.Name == want.Name && (want.Version == "" || chartutil.IsCompatibleRange(want.Version, c.Version))
 }
@@ -40,12 +42,16 @@ func (s *Selection) addDependencies(ctx context.Context, folder string) error {
 	if err != nil {
 		return err
 	}
+
+	// For example, charts/ still has db-1.0.0.tgz, but Chart.lock now names 1.1.0. A subchart that the chart does
+	// not list at all stays, because Helm renders it.
 	for _, have := range present {
 		isListed := slices.ContainsFunc(wanted, func(want chart.Dependency) bool { return want.Name == have.Name })
 		if isListed && !slices.ContainsFunc(wanted, have.satisfies) {
 			maps.DeleteFunc(s.own, func(name string, _ []byte) bool { return name == have.at || isBelow(name, have.at) })
 		}
 	}
+
 	var problems []error
 	for _, want := range wanted {
 		if isPresent(want, present) {
@@ -53,10 +59,11 @@ func (s *Selection) addDependencies(ctx context.Context, folder string) error {
 		}
 		added, err := s.addDependency(ctx, folder, want)
 		if err != nil {
-			problems = append(problems, fmt.Errorf("the dependency %s of chart %q cannot be fetched: %w", want.Name,
-				path.Join(filepath.ToSlash(s.from.LocalChart), folder), err))
+			problems = append(problems, fmt.Errorf("the dependency %s of chart %q cannot be fetched: %w",
+				want.Name, path.Join(filepath.ToSlash(s.from.LocalChart), folder), err))
 			continue
 		}
+		// A chart that is listed twice, under two aliases, is only fetched once.
 		present = append(present, added)
 	}
 	return errors.Join(problems...)
@@ -68,6 +75,7 @@ func isPresent(want chart.Dependency, present []subchart) bool {
 
 // subcharts returns what Helm would find in the folder charts/ of a chart.
 func subcharts(ctx context.Context, files fs.FS, folder string) ([]subchart, error) {
+	// A chart need not have this folder.
 	entries, _ := fs.ReadDir(files, path.Join(folder, "charts"))
 	var found []subchart
 	for _, entry := range entries {
@@ -75,12 +83,15 @@ func subcharts(ctx context.Context, files fs.FS, folder string) ([]subchart, err
 		var err error
 		switch {
 		case strings.IndexAny(entry.Name(), "_.") == 0:
+			// Helm ignores entries that begin with "_" or ".".
 			continue
 		case path.Ext(have.at) == ".tgz":
 			have.chartVersion, err = packagedMetadata(ctx, files, have.at)
 		default:
 			have.chartVersion, err = readMetadata(files, have.at)
 		}
+
+		// An entry without a Chart.yaml is no chart, and is skipped.
 		if err == nil {
 			found = append(found, have)
 		} else if !errors.Is(err, fs.ErrNotExist) {
@@ -90,6 +101,7 @@ func subcharts(ctx context.Context, files fs.FS, folder string) ([]subchart, err
 	return found, nil
 }
 
+// packagedMetadata returns the name and the version of the chart in an archive.
 func packagedMetadata(ctx context.Context, files fs.FS, name string) (chartVersion, error) {
 	archive, err := fs.ReadFile(files, name)
 	if err != nil {
@@ -105,6 +117,7 @@ func packagedMetadata(ctx context.Context, files fs.FS, name string) (chartVersi
 // wantedDependencies returns the dependencies of a chart, with the versions of its lock file. A lock
 // file that is out of date is an error only if something has to be fetched.
 func wantedDependencies(files fs.FS, folder string, present []subchart) ([]chart.Dependency, error) {
+	// Charts with apiVersion v1 have requirements.yaml and requirements.lock instead.
 	wanted, err := dependenciesIn(files, folder, "requirements.yaml", "Chart.yaml")
 	if err != nil {
 		return nil, err
@@ -113,14 +126,18 @@ func wantedDependencies(files fs.FS, folder string, present []subchart) ([]chart
 	if err != nil || len(lock) == 0 {
 		return wanted, err
 	}
+
 	for i, want := range wanted {
+		// For an alias such as "@team", the lock file has the URL, so the repositories cannot be compared.
 		_, aliased := repositoryName(want.Repository)
-		// Helm locks the dependencies in their order. That matters if a chart is listed twice.
+		// Helm locks the dependencies in their order. So the search begins at the same position, in case a chart
+		// is listed twice.
 		candidates := slices.Concat(lock[min(i, len(lock)):], lock)
 		at := slices.IndexFunc(candidates, func(known chart.Dependency) bool {
 			sameRepository := aliased || known.Repository == want.Repository
 			return sameRepository && chartVersion{known.Name, known.Version}.satisfies(want)
 		})
+
 		switch {
 		case at >= 0:
 			wanted[i] = candidates[at]
@@ -149,6 +166,7 @@ func dependenciesIn(files fs.FS, folder string, names ...string) ([]chart.Depend
 
 // addDependency fetches a dependency into a folder of its own below charts/.
 func (s *Selection) addDependency(ctx context.Context, folder string, want chart.Dependency) (subchart, error) {
+	// The name becomes that of a folder, which must be directly in charts/.
 	if checkName(want.Name) != "" || strings.Contains(want.Name, "/") {
 		return subchart{}, errors.New("its name is not valid")
 	}
@@ -156,15 +174,21 @@ func (s *Selection) addDependency(ctx context.Context, folder string, want chart
 	if err != nil {
 		return subchart{}, err
 	}
+
 	found, err := readMetadata(from.FS, inner)
 	switch {
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return subchart{}, err
 	case found.Name != want.Name:
+		// This includes a folder without a Chart.yaml.
 		return subchart{}, fmt.Errorf("%q does not contain the chart %s", want.Repository, want.Name)
 	case !found.satisfies(want):
-		return subchart{}, fmt.Errorf("%q has version %s, but Chart.yaml or Chart.lock requires %s", want.Repository, found.Version, want.Version)
+		return subchart{}, fmt.Errorf("%q has version %s, but Chart.yaml or Chart.lock requires %s",
+			want.Repository, found.Version, want.Version)
 	}
+
+	// Another version of the same chart may have this folder. Helm takes the name of a subchart from its
+	// Chart.yaml.
 	at := path.Join(folder, "charts", want.Name)
 	for hasFolder(s.own, at) || hasFolder(s.fetched, at) {
 		at += "-other"
@@ -182,10 +206,12 @@ func (s *Selection) addChart(at string, from *Artifact, folder string) error {
 	if err != nil {
 		return err
 	}
+	// chartFiles has already applied these rules.
 	delete(files, path.Join(folder, ignore.HelmIgnore))
 	for name, text := range files {
 		s.fetched[path.Join(at, relative(folder, name))] = text
 	}
+
 	size := 0
 	for _, text := range s.fetched {
 		size += len(text)
@@ -204,9 +230,11 @@ func (s *Selection) locate(ctx context.Context, folder string, want chart.Depend
 	case want.Repository == "":
 		return nil, "", errors.New("its entry in Chart.yaml has no repository. Add one, or put the chart into charts/")
 	case !isFolder:
+		// The repository is a URL or an alias.
 		from, err := s.charts.FetchChart(ctx, s.from, want.Repository, want.Name, want.Version)
 		return from, ".", err
 	case s.from.LocalChart != "":
+		// The user has named a chart on this machine, so "file://../common" can lead anywhere on it.
 		if !filepath.IsAbs(target) {
 			target = filepath.Join(LocalPath(s.from.LocalChart), folder, target)
 		}
@@ -215,20 +243,25 @@ func (s *Selection) locate(ctx context.Context, folder string, want chart.Depend
 	case path.IsAbs(target) || filepath.IsAbs(target) || !fs.ValidPath(path.Join(folder, target)):
 		return nil, "", fmt.Errorf("%q is outside the source. Use a source that contains both charts, and set path", want.Repository)
 	}
+	// The dependency is another folder of the same source, such as a git repository.
 	return s.from, path.Join(folder, target), nil
 }
 
 // FetchChart downloads the highest version of a chart in a range. A process resolves each range once,
 // because a plan selects its files several times.
-func (a Downloader) FetchChart(ctx context.Context, namedBy *Artifact, repository, name, version string) (*Artifact, error) {
+func (a Downloader) FetchChart(
+	ctx context.Context, namedBy *Artifact, repository, name, version string,
+) (*Artifact, error) {
 	address, err := repositoryURL(repository)
 	if err != nil {
 		return nil, err
 	}
-	// If the source itself is in that bucket, the configuration has named the bucket.
-	a.forStranger = IsBucketURL(address) && !namedBy.Local && !sameHost(address, namedBy.URL)
+
+	// The author of a downloaded chart must not read buckets with the cloud login of this machine. But if the
+	// source itself is in that bucket, the configuration has named the bucket.
+	a.namedByThirdParty = IsBucketURL(address) && !namedBy.Local && !sameHost(address, namedBy.URL)
 	wanted := RepositoryChart{Repository: address, Name: name, Version: cmp.Or(version, "*"), Access: a}
-	key := fmt.Sprintf("%s %t", a.accepting(wanted.String()), a.forStranger)
+	key := fmt.Sprintf("%s %t", a.withAcceptedDigests(wanted.String()), a.namedByThirdParty)
 	return loadOnce(ctx, key, func() (*Artifact, error) { return wanted.Load(ctx) })
 }
 
@@ -241,6 +274,7 @@ func repositoryName(repository string) (string, bool) {
 	return strings.CutPrefix(repository, "alias:")
 }
 
+// repositoryURL resolves an alias with the repositories of `helm repo add`. It returns anything else unchanged.
 func repositoryURL(repository string) (string, error) {
 	name, aliased := repositoryName(repository)
 	if !aliased {

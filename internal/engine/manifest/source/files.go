@@ -27,6 +27,7 @@ func (f Files) Load(context.Context) (*Artifact, error) {
 	if len(f) > maxFiles {
 		return nil, tooMany("files", maxFiles)
 	}
+
 	contents := make(map[string][]byte, len(f))
 	size := 0
 	for _, name := range names {
@@ -36,7 +37,14 @@ func (f Files) Load(context.Context) (*Artifact, error) {
 		}
 		contents[name] = []byte(f[name])
 	}
-	return &Artifact{FS: newTree(contents), Inline: true, Local: true, URL: "files", Digest: digestOfFiles(contents)}, nil
+
+	return &Artifact{
+		FS:     newTree(contents),
+		Inline: true,
+		Local:  true,
+		URL:    "files",
+		Digest: digestOfFiles(contents),
+	}, nil
 }
 
 // checkNames returns an error for every name that is not a valid path, or that differs from another
@@ -55,13 +63,15 @@ type NameProblem struct{ Name, Text string }
 // Error returns the problem, with the name of the file as in the configuration.
 func (p *NameProblem) Error() string { return fmt.Sprintf("files[%q]: %s", p.Name, p.Text) }
 
-// NameProblems returns the problems of sorted file names. A name is a problem if it is not a path
-// inside a folder, or if it differs from another name only by case.
+// NameProblems returns the problems of sorted file names. A name is a problem if it is not a path inside a folder.
+// It must also differ from all other files and folders by more than case, as macOS and Windows demand.
 func NameProblems(names []string) []*NameProblem {
 	var problems []*NameProblem
 	refuse := func(name, format string, args ...any) {
 		problems = append(problems, &NameProblem{Name: name, Text: fmt.Sprintf(format, args...)})
 	}
+
+	// folders has one of the files in each folder, by the folder's path in lower case.
 	folders := map[string]string{}
 	for _, name := range names {
 		if problem := checkName(name); problem != "" {
@@ -72,6 +82,7 @@ func NameProblems(names []string) []*NameProblem {
 			folders[strings.ToLower(folder)] = name
 		}
 	}
+
 	seen := map[string]string{}
 	for _, name := range names {
 		key := strings.ToLower(name)
@@ -86,6 +97,8 @@ func NameProblems(names []string) []*NameProblem {
 	return problems
 }
 
+// checkName says why a name is no plain relative path. The result is empty for a valid name. The specific cases
+// come first, because their advice is better than that for any invalid path.
 func checkName(name string) string {
 	switch {
 	case name == "":
@@ -93,6 +106,7 @@ func checkName(name string) string {
 	case strings.Contains(name, `\`):
 		return `the name contains a backslash. Separate folders with "/"`
 	case strings.HasPrefix(name, "/"), len(name) > 1 && name[1] == ':':
+		// The colon is that of a drive on Windows, as in "C:".
 		return "the name is an absolute path. Use a relative path"
 	case slices.Contains(strings.Split(name, "/"), ".."):
 		return `the name contains "..", but files cannot be outside the source`

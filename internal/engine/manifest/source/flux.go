@@ -42,9 +42,9 @@ type FluxPlace struct {
 	Through func(ctx context.Context, limit int64) ([]byte, error)
 }
 
-// serviceLimit is the timeout for a direct connection to a Service. Outside the cluster, its
+// serviceTimeout is the timeout for a direct connection to a Service. Outside the cluster, its
 // address does not work, and some networks silently drop the packets.
-const serviceLimit = 10 * time.Second
+const serviceTimeout = 10 * time.Second
 
 // Load downloads and unpacks the archive, if it has the expected digest.
 func (f FluxArtifact) Load(ctx context.Context) (*Artifact, error) {
@@ -54,15 +54,23 @@ func (f FluxArtifact) Load(ctx context.Context) (*Artifact, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", f.Object, err)
 		}
-		files, err := f.files(ctx, archive)
+		files, err := f.unpackArchive(ctx, archive)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", f.Object, err)
 		}
-		return &Artifact{FS: treeOf(files), Chart: f.Chart, URL: "flux:" + f.Object, Revision: f.Revision, ArchiveDigest: f.Digest}, nil
+
+		return &Artifact{
+			FS:            treeOf(files),
+			Chart:         f.Chart,
+			URL:           "flux:" + f.Object,
+			Revision:      f.Revision,
+			ArchiveDigest: f.Digest,
+		}, nil
 	})
 }
 
-func (f FluxArtifact) files(ctx context.Context, archive []byte) (map[string]memfs.Node, error) {
+// unpackArchive returns the files of the archive. Those of a chart lose their top-level folder.
+func (f FluxArtifact) unpackArchive(ctx context.Context, archive []byte) (map[string]memfs.Node, error) {
 	if f.Chart {
 		return unpackChart(ctx, bytes.NewReader(archive))
 	}
@@ -81,28 +89,33 @@ func (f FluxArtifact) fetch(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if place.Through == nil {
-		archive, err := f.checked(Downloader{forStranger: true}.fetch(ctx, place.URL, place.URL, maxArchive))
+		// The URL is not that of a Service, so the API server offers no second way.
+		archive, err := f.checkDigest(Downloader{namedByThirdParty: true}.fetch(ctx, place.URL, place.URL, maxArchive))
 		if err != nil {
 			return nil, fmt.Errorf("the archive %s cannot be downloaded: %w", place.URL, err)
 		}
 		return archive, nil
 	}
-	brief, cancel := context.WithTimeout(ctx, serviceLimit)
+
+	directCtx, cancel := context.WithTimeout(ctx, serviceTimeout)
 	defer cancel()
-	archive, direct := f.checked(Downloader{forStranger: true}.fetch(brief, place.URL, place.URL, maxArchive))
-	if direct == nil {
+	archive, directErr := f.checkDigest(Downloader{namedByThirdParty: true}.fetch(directCtx, place.URL, place.URL, maxArchive))
+	if directErr == nil {
 		return archive, nil
 	}
-	archive, err = f.checked(place.Through(ctx, maxArchive))
+
+	archive, err = f.checkDigest(place.Through(ctx, maxArchive))
 	if err != nil {
-		return nil, fmt.Errorf("the archive %s can be downloaded neither directly (%w) nor through the API server: %w", place.URL, direct, err)
+		return nil, fmt.Errorf("the archive %s can be downloaded neither directly (%w) nor through the API server: %w",
+			place.URL, directErr, err)
 	}
 	return archive, nil
 }
 
-// checked returns the downloaded content, if it has the digest of the archive.
-func (f FluxArtifact) checked(content []byte, err error) ([]byte, error) {
+// checkDigest takes the result of a download, and returns its content if that has the digest of the archive.
+func (f FluxArtifact) checkDigest(content []byte, err error) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
@@ -110,8 +123,8 @@ func (f FluxArtifact) checked(content []byte, err error) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the digest %q cannot be checked: %w", f.Digest, err)
 	}
-	if is := expected.Algorithm().FromBytes(content); is != expected {
-		return nil, fmt.Errorf("the file on the server has the wrong digest: expected %s, got %s", expected, is)
+	if actual := expected.Algorithm().FromBytes(content); actual != expected {
+		return nil, fmt.Errorf("the file on the server has the wrong digest: expected %s, got %s", expected, actual)
 	}
 	return content, nil
 }

@@ -72,9 +72,10 @@ func (g Git) Resolve(ctx context.Context) (Pin, error) {
 	if g.Commit != "" {
 		return Pin{Revision: "sha1:" + g.Commit, Digest: g.Commit}, nil
 	}
+
 	var name, commit string
 	err := g.withServer(ctx, func(_ gitServer, refs *packp.AdvRefs) (err error) {
-		name, commit, err = g.find(refs)
+		name, commit, err = g.findRef(refs)
 		return err
 	})
 	if err != nil {
@@ -83,32 +84,36 @@ func (g Git) Resolve(ctx context.Context) (Pin, error) {
 	return Pin{Reference: g.String(), Revision: name + "@sha1:" + commit, Digest: commit}, nil
 }
 
-// find returns the branch or tag and its commit. If it does not exist, the error lists what the
+// findRef returns the branch or tag and its commit. If it does not exist, the error lists what the
 // server has.
-func (g Git) find(refs *packp.AdvRefs) (name, commit string, err error) {
+func (g Git) findRef(refs *packp.AdvRefs) (name, commit string, err error) {
 	kind := "tag"
 	folder := "refs/tags/"
 	if g.Branch != "" {
 		kind = "branch"
 		folder = "refs/heads/"
 	}
+
 	var have []string
 	for _, ref := range slices.Sorted(maps.Keys(refs.References)) {
 		if name, ok := strings.CutPrefix(ref, folder); ok {
 			have = append(have, name)
 		}
 	}
+
+	// At most one of the two is set.
 	name = g.Branch + g.Tag
 	if g.Version != "" {
 		if name, err = newestRelease(have, g.Version); err != nil {
 			return "", "", err
 		}
 	}
+
 	hash, ok := refs.References[folder+name]
 	if !ok {
 		return "", "", fmt.Errorf("the repository has no such %s; it has: %s", kind, cmp.Or(phrase.Listed(have), "none"))
 	}
-	// An annotated tag is an object of its own.
+	// An annotated tag is an object of its own. The server also lists the commit that it points to, as "peeled".
 	if peeled, ok := refs.Peeled[folder+name]; ok {
 		hash = peeled
 	}
@@ -118,12 +123,14 @@ func (g Git) find(refs *packp.AdvRefs) (name, commit string, err error) {
 // Load downloads the files of the commit. It checks all names and links like those of an archive.
 func (g Git) Load(ctx context.Context) (*Artifact, error) {
 	if g.pin.Digest == "" {
+		// No plan has fixed the commit, so use the current one.
 		pin, err := g.Resolve(ctx)
 		if err != nil {
 			return nil, err
 		}
 		return g.At(pin).Load(ctx)
 	}
+
 	return loadOnce(ctx, g.key()+" "+g.pin.Revision, func() (*Artifact, error) {
 		files, err := g.fetch(ctx)
 		if err != nil {
@@ -148,17 +155,19 @@ func (g Git) fetch(ctx context.Context) (map[string]memfs.Node, error) {
 	if err := g.checkout(ctx, u, "."); err != nil {
 		return nil, err
 	}
-	if err := u.resolve(); err != nil {
+	if err := u.resolveLinks(); err != nil {
 		return nil, err
 	}
 	return u.files, errors.Join(checkTree(u.files), checkFiles(u.files))
 }
 
-// withServer connects to the server and reads its branches and tags.
-func (g Git) withServer(ctx context.Context, about func(gitServer, *packp.AdvRefs) error) error {
+// withServer connects to the server, reads its branches and tags, and calls use with both. All of that has one
+// timeout.
+func (g Git) withServer(ctx context.Context, use func(gitServer, *packp.AdvRefs) error) error {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	err := g.connectOnce(ctx, about)
+
+	err := g.connectOnce(ctx, use)
 	if err != nil && ctx.Err() != nil {
 		// The errors of an interrupted connection are not useful.
 		return ctx.Err()
@@ -166,17 +175,19 @@ func (g Git) withServer(ctx context.Context, about func(gitServer, *packp.AdvRef
 	return err
 }
 
-func (g Git) connectOnce(ctx context.Context, about func(gitServer, *packp.AdvRefs) error) error {
+// connectOnce does the work of [Git.withServer], and closes the connection afterwards.
+func (g Git) connectOnce(ctx context.Context, use func(gitServer, *packp.AdvRefs) error) error {
 	server, err := g.Access.gitServer(ctx, g.URL)
 	if err != nil {
 		return err
 	}
 	defer server.close()
+
 	refs, err := server.refs(ctx)
 	if err != nil {
 		return err
 	}
-	return about(server, refs)
+	return use(server, refs)
 }
 
 // commit returns the hash of the commit in the pin.

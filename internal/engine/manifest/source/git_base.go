@@ -17,15 +17,18 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// FetchBase implements [component.GitRepositories].
+// FetchBase downloads the repository of a kustomization's remote base. It implements [component.GitRepositories].
 func (a Downloader) FetchBase(ctx context.Context, base component.GitBase) (*Artifact, error) {
 	g, err := a.repositoryAt(base.Repository)
 	if err != nil {
 		return nil, err
 	}
+
 	g.Commit = strings.ToLower(base.Ref)
 	g.Submodules = base.Submodules
 	if !plumbing.IsHash(g.Commit) {
+		// The ref is a name such as a branch, or is empty for the default branch. Only the server knows its
+		// commit.
 		err := g.withServer(ctx, func(_ gitServer, refs *packp.AdvRefs) (err error) {
 			g.Commit, err = commitOf(refs, cmp.Or(base.Ref, "HEAD"))
 			return err
@@ -51,19 +54,24 @@ func (a Downloader) repositoryAt(address string) (Git, error) {
 		// Such a URL would get the credentials for one path, and lead to another.
 		return Git{}, errors.New(`the URL of the repository contains "..". Write its path without that`)
 	}
+
+	// In a URL for SSH, the user is part of the address, and there is no password to take out.
 	if isSSH || at.User == nil {
 		return Git{URL: address, Access: a}, nil
 	}
+
+	// The password moves from the URL into the settings for this repository, so that no message or cache key
+	// contains it.
 	user := at.User
 	at.User = nil
-	own := a.For(at.String())
+	block := a.For(at.String())
 	password, hasPassword := user.Password()
-	blockHasLogin := own.Username+own.Password+own.Token != ""
+	blockHasLogin := block.Username+block.Password+block.Token != ""
 	if hasPassword && !blockHasLogin {
-		own.URL = at.String()
-		own.Username = user.Username()
-		own.Password = password
-		a.Registries = append(slices.Clip(a.Registries), own)
+		block.URL = at.String()
+		block.Username = user.Username()
+		block.Password = password
+		a.Registries = append(slices.Clip(a.Registries), block)
 	}
 	return Git{URL: at.String(), Access: a}, nil
 }
@@ -76,13 +84,16 @@ func commitOf(refs *packp.AdvRefs, name string) (string, error) {
 		}
 		return refs.Head.String(), nil
 	}
+
+	// The rules try the name itself, then "refs/NAME", "refs/tags/NAME", "refs/heads/NAME" and so on.
 	for _, rule := range plumbing.RefRevParseRules {
 		ref := fmt.Sprintf(rule, name)
-		// An annotated tag is an object of its own.
+		// An annotated tag is an object of its own. Peeled has the commit that it points to.
 		if hash := cmp.Or(refs.Peeled[ref], refs.References[ref]); !hash.IsZero() {
 			return hash.String(), nil
 		}
 	}
+
 	var have []string
 	for _, ref := range slices.Sorted(maps.Keys(refs.References)) {
 		if known := plumbing.ReferenceName(ref); known.IsBranch() || known.IsTag() {

@@ -26,10 +26,11 @@ type worktree struct {
 
 // checkout adds the files of the commit to a folder.
 func (g Git) checkout(ctx context.Context, into *unpacker, folder string) error {
-	objects, err := g.objects(ctx)
+	objects, err := g.loadPack(ctx)
 	if err != nil {
 		return err
 	}
+
 	var commit object.Commit
 	if err := objects.decode(g.commit(), &commit); err != nil {
 		return fmt.Errorf("%s is not a commit", g.pin.Digest)
@@ -38,20 +39,22 @@ func (g Git) checkout(ctx context.Context, into *unpacker, folder string) error 
 	if err := objects.decode(commit.TreeHash, tree); err != nil {
 		return err
 	}
+
 	w := worktree{unpacker: into, git: g, objects: objects}
 	if g.Submodules {
 		if err := w.readModules(tree, folder); err != nil {
 			return err
 		}
 	}
-	return w.folder(ctx, folder, tree)
+	return w.addFolder(ctx, folder, tree)
 }
 
-func incomplete(err error) error {
+func incompleteResponse(err error) error {
 	return fmt.Errorf("the response of the server is not complete: %w", err)
 }
 
-func (w *worktree) folder(ctx context.Context, folder string, tree *object.Tree) error {
+// addFolder adds the entries of a git tree, with everything below them.
+func (w *worktree) addFolder(ctx context.Context, folder string, tree *object.Tree) error {
 	for _, entry := range tree.Entries {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -59,46 +62,53 @@ func (w *worktree) folder(ctx context.Context, folder string, tree *object.Tree)
 		if err := w.countEntry(); err != nil {
 			return err
 		}
+
+		// A server can send any name, such as "..". relative removes the "./" of a path in the root folder.
 		name, err := entryName(relative(".", folder+"/"+entry.Name))
 		isInFolder := strings.HasPrefix(name, relative(".", folder+"/")) && name != "."
 		if err != nil || !isInFolder {
-			// The entry keeps a place in its folder, so that it is not left out in silence.
+			// The entry stays in its folder under its hash. So a component that reads the folder fails, instead of
+			// silently lacking a file.
 			w.put(path.Join(folder, entry.Hash.String()),
-				w.refusal(fmt.Sprintf("%s/%.100s", folder, entry.Name), "has a name that is too long, or is not a valid path on "+
-					"every system"))
+				w.refusedEntry(fmt.Sprintf("%s/%.100s", folder, entry.Name),
+					"has a name that is too long, or is not a valid path on "+
+						"every system"))
 			continue
 		}
-		if err := w.object(ctx, name, entry); err != nil {
+
+		if err := w.addEntry(ctx, name, entry); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// object reads one entry of a folder.
-func (w *worktree) object(ctx context.Context, name string, entry object.TreeEntry) error {
+// addEntry adds one entry of a git tree: a folder, a submodule, a file or a symbolic link.
+func (w *worktree) addEntry(ctx context.Context, name string, entry object.TreeEntry) error {
 	switch entry.Mode {
 	case filemode.Dir:
 		tree := &object.Tree{}
 		if err := w.objects.decode(entry.Hash, tree); err != nil {
 			return err
 		}
-		return w.folder(ctx, name, tree)
+		return w.addFolder(ctx, name, tree)
 	case filemode.Submodule:
-		return w.submodule(ctx, name, entry.Hash)
+		return w.addSubmodule(ctx, name, entry.Hash)
 	}
+
 	file := w.objects.file(entry.Hash)
 	switch {
 	case entry.Mode != filemode.Symlink:
 		w.put(name, file)
 	case file.Size() > maxLinkTarget:
-		w.put(name, w.refusal(name, "is a link whose target is too long"))
+		w.put(name, w.refusedEntry(name, "is a link whose target is too long"))
 	default:
+		// Git stores the target of a link as its content.
 		target, err := file.Content()
 		if err != nil {
 			return err
 		}
-		w.link(name, path.Dir(name), string(target))
+		w.addLink(name, path.Dir(name), string(target))
 	}
 	return nil
 }
@@ -107,6 +117,7 @@ func (w *worktree) object(ctx context.Context, name string, entry object.TreeEnt
 func (w *worktree) readModules(tree *object.Tree, folder string) error {
 	at := slices.IndexFunc(tree.Entries, func(entry object.TreeEntry) bool { return entry.Name == ".gitmodules" })
 	if at < 0 {
+		// The repository declares no submodules.
 		return nil
 	}
 	text, err := w.objects.file(tree.Entries[at].Hash).Content()
@@ -117,6 +128,7 @@ func (w *worktree) readModules(tree *object.Tree, folder string) error {
 	if err := modules.Unmarshal(text); err != nil {
 		return errors.New("the file .gitmodules cannot be read")
 	}
+
 	w.modules = map[string]string{}
 	for _, module := range modules.Submodules {
 		w.modules[path.Join(folder, module.Path)] = module.URL
@@ -124,8 +136,9 @@ func (w *worktree) readModules(tree *object.Tree, folder string) error {
 	return nil
 }
 
-// submodule adds the files of a submodule.
-func (w *worktree) submodule(ctx context.Context, name string, commit plumbing.Hash) error {
+// addSubmodule adds the files of a submodule, at the commit that its parent names. It adds nothing unless the
+// source asks for submodules.
+func (w *worktree) addSubmodule(ctx context.Context, name string, commit plumbing.Hash) error {
 	if !w.git.Submodules {
 		return nil
 	}
@@ -133,6 +146,7 @@ func (w *worktree) submodule(ctx context.Context, name string, commit plumbing.H
 	if !ok {
 		return fmt.Errorf("submodule %s: the file .gitmodules has no URL for it", name)
 	}
+
 	module := Git{URL: moduleURL(w.git.URL, address), Commit: commit.String(), Submodules: true, Access: w.git.Access}
 	module.pin.Digest = module.Commit
 	if err := module.checkout(ctx, w.unpacker, name); err != nil {
@@ -146,17 +160,21 @@ func (w *worktree) submodule(ctx context.Context, name string, commit plumbing.H
 func moduleURL(parent, address string) string {
 	if strings.HasPrefix(address, "./") || strings.HasPrefix(address, "../") {
 		if host, folder, _ := strings.Cut(parent, ":"); !strings.HasPrefix(folder, "//") {
+			// The parent has the form "git@host:path".
 			return host + ":" + path.Join(folder, address)
 		}
 		address = strings.TrimSuffix(parent, "/") + "/" + address
 	}
+
 	parsed, err := url.Parse(address)
 	if err != nil {
-		// "git@host:path"
+		// The form "git@host:path" is no URL, and stays as it is.
 		return address
 	}
+	// SSH needs the name of the user.
 	if parsed.Scheme != sshScheme {
 		parsed.User = nil
 	}
+	// JoinPath resolves "." and "..".
 	return parsed.JoinPath().String()
 }

@@ -35,21 +35,24 @@ func indexPack(ctx context.Context, file *os.File, commit plumbing.Hash) error {
 	if err := checkPack(ctx, io.NewSectionReader(file, 0, size)); err != nil {
 		return err
 	}
+
 	var collected idxfile.Writer
 	parser, err := packfile.NewParser(packfile.NewScanner(io.NewSectionReader(file, 0, size)), &collected)
 	if err == nil {
 		_, err = parser.Parse()
 	}
 	if err != nil {
-		return incomplete(err)
+		return incompleteResponse(err)
 	}
 	index, err := collected.Index()
 	if err != nil {
-		return incomplete(err)
+		return incompleteResponse(err)
 	}
+	// A request for all branches and tags also succeeds if none of them has the commit.
 	if found, _ := index.Contains(commit); !found {
 		return fmt.Errorf("no branch or tag of the repository contains the commit %s", commit)
 	}
+
 	buffered := bufio.NewWriter(file)
 	_, err = idxfile.NewEncoder(buffered).Encode(index)
 	return errors.Join(err, binary.Write(buffered, binary.BigEndian, size), buffered.Flush())
@@ -61,6 +64,7 @@ func openPack(stored *io.SectionReader) (*gitPack, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	index := idxfile.NewMemoryIndex()
 	if err := idxfile.NewDecoder(io.NewSectionReader(rest, size, rest.Size()-size)).Decode(index); err != nil {
 		return nil, err
@@ -87,7 +91,7 @@ func (p *gitPack) decode(hash plumbing.Hash, into object.Object) error {
 		err = into.Decode(found)
 	}
 	if err != nil {
-		return incomplete(err)
+		return incompleteResponse(err)
 	}
 	return nil
 }
@@ -97,7 +101,7 @@ func (p *gitPack) file(hash plumbing.Hash) memfs.Node {
 	return memfs.LazyFile(func() int64 { return p.size(hash) }, func() ([]byte, error) { return p.read(hash) })
 }
 
-// size returns 0 for a blob that cannot be read.
+// size returns the size of a blob, or 0 if it cannot be read. Reading the blob then reports the error.
 func (p *gitPack) size(hash plumbing.Hash) int64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -109,6 +113,7 @@ func (p *gitPack) size(hash plumbing.Hash) int64 {
 	return size
 }
 
+// read returns the content of a blob.
 func (p *gitPack) read(hash plumbing.Hash) ([]byte, error) {
 	var blob object.Blob
 	if err := p.decode(hash, &blob); err != nil {
@@ -116,19 +121,21 @@ func (p *gitPack) read(hash plumbing.Hash) ([]byte, error) {
 	}
 	content, err := blob.Reader()
 	if err != nil {
-		return nil, incomplete(err)
+		return nil, incompleteResponse(err)
 	}
 	defer content.Close()
 	return io.ReadAll(content)
 }
 
-// checkPack computes the unpacked size of the objects, because a few bytes can expand to any size.
+// checkPack returns an error if the unpacked objects exceed the limits, because a few bytes can expand to any
+// size.
 func checkPack(ctx context.Context, pack io.Reader) error {
 	scanner := packfile.NewScanner(pack)
 	_, count, err := scanner.Header()
 	if err != nil {
-		return incomplete(err)
+		return incompleteResponse(err)
 	}
+
 	size := int64(0)
 	for range count {
 		if err := ctx.Err(); err != nil {
@@ -136,19 +143,22 @@ func checkPack(ctx context.Context, pack io.Reader) error {
 		}
 		header, err := scanner.NextObjectHeader()
 		if err != nil {
-			return incomplete(err)
+			return incompleteResponse(err)
 		}
 		size += header.Length + objectCost
 		if size > maxObjects || header.Length > maxObject {
 			return errLarge
 		}
+
+		// A delta describes an object as a change of another one. It can be tiny although its result is huge, so
+		// the result counts, too.
 		var change bytes.Buffer
 		into := io.Discard
 		if header.Type.IsDelta() {
 			into = &change
 		}
 		if _, _, err := scanner.NextObject(into); err != nil {
-			return incomplete(err)
+			return incompleteResponse(err)
 		}
 		changed := changedSize(change.Bytes())
 		size += changed
@@ -159,11 +169,14 @@ func checkPack(ctx context.Context, pack io.Reader) error {
 	return nil
 }
 
-// changedSize returns the size of the result of a delta (gitformat-pack(5), "Deltified
-// representation").
+// changedSize returns the size of the result of a delta (gitformat-pack(5), "Deltified representation"). It is 0
+// for an empty delta.
 func changedSize(delta []byte) int64 {
+	// A delta begins with two numbers: the size of its base, and that of its result. length is negative on an
+	// overflow.
 	_, length := binary.Uvarint(delta)
 	size, _ := binary.Uvarint(delta[max(length, 0):])
+	// The cap keeps a huge number from becoming negative.
 	return int64(min(size, maxObjects+1))
 }
 

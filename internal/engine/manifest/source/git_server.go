@@ -51,9 +51,9 @@ func readRefs(from io.Reader) (*packp.AdvRefs, error) {
 	return refs, err
 }
 
-// encoded returns the encoded request. There is nothing to negotiate, because the client has no
-// objects yet.
-func encoded(request *packp.UploadPackRequest) (*bytes.Buffer, error) {
+// encodeRequest returns a request in the format of the protocol. It ends with "done": there is nothing to
+// negotiate, because the client has no objects yet.
+func encodeRequest(request *packp.UploadPackRequest) (*bytes.Buffer, error) {
 	var text bytes.Buffer
 	err := request.UploadRequest.Encode(&text)
 	if err == nil {
@@ -77,12 +77,20 @@ func (s *gitOverHTTP) refs(ctx context.Context) (*packp.AdvRefs, error) {
 		return nil, err
 	}
 	defer resp.Body.Close()
+	// For example, the server answers with a web page that asks the user to log in.
 	if kind := resp.Header.Get("Content-Type"); kind != "application/x-"+uploadPack+"-advertisement" {
 		return nil, fmt.Errorf("this is not a git repository, or it requires credentials: the server returned %q", kind)
 	}
-	// A renamed repository has a new URL.
-	moved := url.URL{Scheme: resp.Request.URL.Scheme, Host: resp.Request.URL.Host, Path: strings.TrimSuffix(resp.Request.URL.Path, list)}
+
+	// A renamed repository redirects to its new URL. The POST must go there, because a redirect could turn it into
+	// a GET.
+	moved := url.URL{
+		Scheme: resp.Request.URL.Scheme,
+		Host:   resp.Request.URL.Host,
+		Path:   strings.TrimSuffix(resp.Request.URL.Path, list),
+	}
 	s.at = moved.String()
+
 	refs, err := readRefs(resp.Body)
 	if err != nil {
 		return nil, fmt.Errorf("reading the branches and tags: %w", err)
@@ -91,7 +99,7 @@ func (s *gitOverHTTP) refs(ctx context.Context) (*packp.AdvRefs, error) {
 }
 
 func (s *gitOverHTTP) ask(ctx context.Context, request *packp.UploadPackRequest) (io.ReadCloser, error) {
-	text, err := encoded(request)
+	text, err := encodeRequest(request)
 	if err != nil {
 		return nil, err
 	}
@@ -102,6 +110,7 @@ func (s *gitOverHTTP) ask(ctx context.Context, request *packp.UploadPackRequest)
 	return resp.Body, nil
 }
 
+// send requests a path below the repository. Any status but 200 is an error.
 func (s *gitOverHTTP) send(ctx context.Context, method, path string, body io.Reader) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(ctx, method, s.at+path, body)
 	if err != nil {
@@ -112,10 +121,11 @@ func (s *gitOverHTTP) send(ctx context.Context, method, path string, body io.Rea
 	if method == http.MethodPost {
 		req.Header.Set("Content-Type", "application/x-"+uploadPack+"-request")
 	}
+
 	resp, err := s.registry.send(req, s.origin)
 	if err == nil && resp.StatusCode != http.StatusOK {
 		_ = resp.Body.Close()
-		return nil, s.registry.failure(resp, gitLoginAdvice)
+		return nil, s.registry.explainFailure(resp, gitLoginAdvice)
 	}
 	return resp, err
 }

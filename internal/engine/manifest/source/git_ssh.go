@@ -17,12 +17,14 @@ import (
 
 const sshScheme = "ssh"
 
-// sshURL parses "ssh://git@host/path" and "git@host:path". In the second form, the path is relative
-// to the home directory of the user, and has no leading slash.
+// sshURL parses "ssh://git@host/path" and "git@host:path", and reports whether the address has one of these forms.
+// In the second, the path is relative to the home directory of the user, and has no leading slash.
 func sshURL(address string) (*url.URL, bool) {
 	if parsed, err := url.Parse(address); err == nil {
 		return parsed, parsed.Scheme == sshScheme && parsed.Host != ""
 	}
+
+	// url.Parse refuses the second form, because of its colon.
 	user, rest, _ := strings.Cut(address, "@")
 	host, path, ok := strings.Cut(rest, ":")
 	isShortForm := ok && !strings.Contains(address, "://")
@@ -31,10 +33,10 @@ func sshURL(address string) (*url.URL, bool) {
 
 // gitOverSSH runs git-upload-pack on the server.
 type gitOverSSH struct {
-	client    *ssh.Client
-	release   func() bool
-	in        io.WriteCloser
-	out, said io.Reader
+	client         *ssh.Client
+	release        func() bool
+	stdin          io.WriteCloser
+	stdout, stderr io.Reader
 }
 
 // dial connects to an SSH server, whose host key must be known.
@@ -48,18 +50,20 @@ func (r Registry) dial(ctx context.Context, at *url.URL) (gitServer, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	connection, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 	if err != nil {
 		return nil, err
 	}
-	// The package ssh does not support contexts.
+	// The package ssh does not support contexts, so closing the connection is the only way to interrupt it.
 	release := context.AfterFunc(ctx, func() { _ = connection.Close() })
 	accepted, channels, requests, err := ssh.NewClientConn(connection, address, config)
 	if err != nil {
 		release()
 		_ = connection.Close()
-		return nil, refusedBy(address, err)
+		return nil, explainHandshake(address, err)
 	}
+
 	server := &gitOverSSH{client: ssh.NewClient(accepted, channels, requests), release: release}
 	if err := server.start(at.Path); err != nil {
 		server.close()
@@ -68,42 +72,46 @@ func (r Registry) dial(ctx context.Context, at *url.URL) (gitServer, error) {
 	return server, nil
 }
 
+// start runs git-upload-pack for a repository, and connects to its input and output.
 func (s *gitOverSSH) start(path string) error {
 	session, err := s.client.NewSession()
 	if err != nil {
 		return err
 	}
-	s.in, err = session.StdinPipe()
+	s.stdin, err = session.StdinPipe()
 	if err != nil {
 		return err
 	}
-	s.out, err = session.StdoutPipe()
+	s.stdout, err = session.StdoutPipe()
 	if err != nil {
 		return err
 	}
-	s.said, err = session.StderrPipe()
+	s.stderr, err = session.StderrPipe()
 	if err != nil {
 		return err
 	}
+
+	// The server passes the command to a shell, so the path is quoted.
 	return session.Start(uploadPack + " '" + strings.ReplaceAll(path, "'", `'\''`) + "'")
 }
 
 func (s *gitOverSSH) refs(context.Context) (*packp.AdvRefs, error) {
-	refs, err := readRefs(s.out)
+	refs, err := readRefs(s.stdout)
 	if errors.Is(err, packp.ErrEmptyInput) {
-		// The server says why it ended, if it does.
-		text, _ := io.ReadAll(io.LimitReader(s.said, 1<<10))
+		// The command has ended without output. Its standard error says why, for example that the repository does
+		// not exist.
+		text, _ := io.ReadAll(io.LimitReader(s.stderr, 1<<10))
 		return nil, fmt.Errorf("the server closed the connection: %s", strings.Join(strings.Fields(string(text)), " "))
 	}
 	return refs, err
 }
 
 func (s *gitOverSSH) ask(_ context.Context, request *packp.UploadPackRequest) (io.ReadCloser, error) {
-	text, err := encoded(request)
+	text, err := encodeRequest(request)
 	if err == nil {
-		_, err = text.WriteTo(s.in)
+		_, err = text.WriteTo(s.stdin)
 	}
-	return io.NopCloser(s.out), err
+	return io.NopCloser(s.stdout), err
 }
 
 func (s *gitOverSSH) close() {
@@ -125,8 +133,10 @@ func (r Registry) sshConfig(at *url.URL, address string) (*ssh.ClientConfig, err
 		}
 	}
 	if len(missing) > 0 {
-		return nil, fmt.Errorf("set %s in a registry block of the provider with the url ssh://%s", strings.Join(missing, " and "), at.Host)
+		return nil, fmt.Errorf("set %s in a registry block of the provider with the url ssh://%s",
+			strings.Join(missing, " and "), at.Host)
 	}
+
 	key, err := r.sshKey()
 	if err != nil {
 		return nil, err
@@ -135,6 +145,7 @@ func (r Registry) sshConfig(at *url.URL, address string) (*ssh.ClientConfig, err
 	if err != nil {
 		return nil, err
 	}
+
 	user := at.User.Username()
 	if user == "" {
 		user = "git"
@@ -147,6 +158,7 @@ func (r Registry) sshConfig(at *url.URL, address string) (*ssh.ClientConfig, err
 	}, nil
 }
 
+// sshKey parses ssh_private_key, with ssh_passphrase if that is set.
 func (r Registry) sshKey() (ssh.Signer, error) {
 	if r.SSHPassphrase != "" {
 		key, err := ssh.ParsePrivateKeyWithPassphrase([]byte(r.SSHPrivateKey), []byte(r.SSHPassphrase))
@@ -155,6 +167,7 @@ func (r Registry) sshKey() (ssh.Signer, error) {
 		}
 		return key, nil
 	}
+
 	key, err := ssh.ParsePrivateKey([]byte(r.SSHPrivateKey))
 	var locked *ssh.PassphraseMissingError
 	switch {
@@ -166,7 +179,8 @@ func (r Registry) sshKey() (ssh.Signer, error) {
 	return key, nil
 }
 
-// knownHosts parses ssh_known_hosts. The library only reads files. Their content is public.
+// knownHosts parses ssh_known_hosts. The library only reads files, so the text goes into a temporary one. That is
+// safe, because host keys are public.
 func (r Registry) knownHosts() (*knownhosts.HostKeyDB, error) {
 	file, err := os.CreateTemp("", "known-hosts-*")
 	if err != nil {
@@ -177,17 +191,18 @@ func (r Registry) knownHosts() (*knownhosts.HostKeyDB, error) {
 	if err := errors.Join(err, file.Close()); err != nil {
 		return nil, err
 	}
+
 	known, err := knownhosts.NewDB(file.Name())
 	if err != nil {
-		// The library names itself and the file.
+		// The error names the library and the temporary file, which mean nothing to the user.
 		reason := strings.NewReplacer("knownhosts: ", "", file.Name()+":", "").Replace(err.Error())
 		return nil, fmt.Errorf("ssh_known_hosts in the registry block cannot be read: %s", strings.TrimSpace(reason))
 	}
 	return known, nil
 }
 
-// refusedBy explains why a handshake has failed.
-func refusedBy(address string, err error) error {
+// explainHandshake explains why a handshake has failed.
+func explainHandshake(address string, err error) error {
 	switch {
 	case knownhosts.IsHostUnknown(err):
 		return fmt.Errorf("ssh_known_hosts in the registry block contains no key for %s", address)

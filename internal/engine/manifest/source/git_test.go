@@ -103,7 +103,7 @@ func TestGitReferenceMoves(t *testing.T) {
 			if want := (Pin{Reference: pin.Reference, Revision: "main@sha1:" + third, Digest: third}); err != nil || moved != want {
 				t.Errorf("the branch is at %+v, %v; want %+v", moved, err, want)
 			}
-			objects, err := branch.At(pin).(Git).objects(t.Context())
+			objects, err := branch.At(pin).(Git).loadPack(t.Context())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -303,7 +303,7 @@ func TestDamagedPackIsFetchedAgain(t *testing.T) {
 	server, _, second := shop(t)
 	commit := Git{URL: overHTTP(t, server), Commit: second, Access: Downloader{Cache: NewCache(folderForPacks(t))}}
 	for _, damaged := range []string{"", "PACK and something else"} {
-		if err := os.WriteFile(commit.Access.Cache.file("git pack "+commit.URL+"@"+second), []byte(damaged), 0o600); err != nil {
+		if err := os.WriteFile(commit.Access.Cache.pathOf("git pack "+commit.URL+"@"+second), []byte(damaged), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		forget()

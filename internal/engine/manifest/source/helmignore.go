@@ -17,11 +17,13 @@ const defaultIgnoreRule = "templates/.?*"
 func ignoreRules(text string) (*ignore.Rules, error) {
 	rules := append(strings.Split(text, "\n"), defaultIgnoreRule)
 	for i, rule := range rules {
+		// The "!" of a negation and the final "/" of a folder are not part of the pattern.
 		pattern := strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(rule), "!"), "/")
 		nested := strings.TrimPrefix(pattern, "/")
 		isComment := strings.HasPrefix(strings.TrimSpace(rule), "#")
 		if strings.Contains(nested, "/") && !isComment {
-			// Without any slash, Helm would only compare the last name of a path.
+			// On Windows, no slash would be left, and Helm would then only compare the last name of a path. With a
+			// leading slash, it compares the whole path.
 			rules[i] = strings.Replace(rule, pattern, "/"+filepath.FromSlash(nested), 1)
 		}
 	}

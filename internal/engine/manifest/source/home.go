@@ -15,6 +15,7 @@ func LocalPath(written string) string {
 	if _, err := os.Lstat(written); err == nil {
 		return written
 	}
+
 	home, err := os.UserHomeDir()
 	if err != nil {
 		return written

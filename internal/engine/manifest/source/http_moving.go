@@ -21,6 +21,7 @@ func (h HTTP) Reference() Reference {
 	if h.Digest != "" {
 		return Reference{}
 	}
+
 	var more []string
 	for _, name := range slices.Sorted(maps.Keys(h.Headers)) {
 		more = append(more, name+": "+h.Headers[name])
@@ -31,11 +32,12 @@ func (h HTTP) Reference() Reference {
 	if h.RevisionHeader != "" {
 		more = append(more, "revision in "+h.RevisionHeader)
 	}
+
 	name := object.StripCredentials(h.URL)
 	if len(more) > 0 {
 		name += " (" + strings.Join(more, ", ") + ")"
 	}
-	// The archive of a chart is one version of it.
+	// The archive of a chart is one version of it, so its content is not expected to change.
 	return Reference{Name: name, Loose: !h.Chart}
 }
 
@@ -45,37 +47,44 @@ func (h HTTP) At(pin Pin) Source {
 	return h
 }
 
-// Resolve returns the current content of the URL. It only downloads the file if the server does not
-// return a tag, or if this machine does not know the tag.
+// Resolve returns a pin for the current content of the URL. It only downloads the file if the server returns no
+// tag, such as an ETag, or if this machine does not know the tag.
 func (h HTTP) Resolve(ctx context.Context) (Pin, error) {
-	pin, err := h.now(ctx)
+	pin, err := h.resolvePin(ctx)
 	if err != nil {
 		return Pin{}, fmt.Errorf("%s: %w", h.URL, err)
 	}
 	return pin, nil
 }
 
-func (h HTTP) now(ctx context.Context) (Pin, error) {
-	headers, err := h.look(ctx)
+// resolvePin does the work of [HTTP.Resolve]. The cache remembers which digest a tag has stood for.
+func (h HTTP) resolvePin(ctx context.Context) (Pin, error) {
+	headers, err := h.head(ctx)
 	if err != nil {
 		return Pin{}, err
 	}
 	if digest, ok := h.Access.Cache.Get(h.tagKey(headers)); ok && h.tag(headers) != "" {
-		return h.pinned(string(digest), headers), nil
+		return h.pinOf(string(digest), headers), nil
 	}
+
 	content, headers, err := h.download(ctx)
 	if err != nil {
 		return Pin{}, err
 	}
+
+	// Load needs the same content next, and the server may have another one by then.
 	digest := digestOf(content)
 	h.Access.Cache.Put(h.contentKey(digest), content)
 	if h.tag(headers) != "" {
 		h.Access.Cache.Put(h.tagKey(headers), []byte(digest))
 	}
-	return h.pinned(digest, headers), nil
+	return h.pinOf(digest, headers), nil
 }
 
-func (h HTTP) pinned(digest string, headers http.Header) Pin {
+// pinOf returns the pin for a digest. Its revision comes from a header of the response or, without one, is the
+// digest.
+func (h HTTP) pinOf(digest string, headers http.Header) Pin {
+	// An ETag is quoted, and a weak one begins with "W/".
 	revision := strings.Trim(strings.TrimPrefix(headers.Get(orETag(h.RevisionHeader)), "W/"), `"`)
 	if revision == "" {
 		revision = digest
@@ -83,10 +92,11 @@ func (h HTTP) pinned(digest string, headers http.Header) Pin {
 	return Pin{Reference: h.Reference().Name, Revision: revision, Digest: digest}
 }
 
-// tag returns the tag that the server uses for the content. Only the server knows its meaning, so
-// the digests are computed here.
+// tag returns the header that changes with the content, usually the ETag. It is empty if the server sends none.
+// Only the server knows its meaning, so it cannot serve as the digest.
 func (h HTTP) tag(headers http.Header) string { return headers.Get(orETag(h.DigestHeader)) }
 
+// tagKey returns the key under which the cache has the digest for the tag of a response.
 func (h HTTP) tagKey(headers http.Header) string {
 	return "tag " + h.Reference().Name + " " + h.tag(headers)
 }
@@ -98,9 +108,9 @@ func orETag(header string) string {
 	return header
 }
 
-// look returns the headers for HEAD. They are empty if the server refuses the request, for example
+// head returns the headers of the response to a HEAD request. They are empty if the server refuses it, for example
 // because the URL is signed for GET.
-func (h HTTP) look(ctx context.Context) (http.Header, error) {
+func (h HTTP) head(ctx context.Context) (http.Header, error) {
 	resp, err := h.ask(ctx, http.MethodHead)
 	if err != nil {
 		return nil, err
@@ -120,7 +130,7 @@ func (h HTTP) download(ctx context.Context) ([]byte, http.Header, error) {
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		return nil, nil, h.Access.For(h.URL).failure(resp, loginAdvice)
+		return nil, nil, h.Access.For(h.URL).explainFailure(resp, loginAdvice)
 	}
 	content, err := readBody(resp, maxArchive)
 	return content, resp.Header, err

@@ -14,12 +14,17 @@ import (
 // work that an archive can cause.
 const maxLinks = 40
 
-// resolve replaces links by their targets, including whole folders. If the target does not exist,
-// such as a path in a submodule, the link becomes a file that contains the target. Git writes links
-// in the same way on systems that do not support them.
-func (u *unpacker) resolve() error {
-	links := linked{unpacker: u, own: maps.Clone(u.files), files: slices.Sorted(maps.Keys(u.files)), links: slices.Sorted(maps.Keys(u.links))}
-	for _, link := range links.links {
+// resolveLinks replaces links by their targets, including whole folders. If the target does not exist, such as a
+// path in a submodule, the link becomes a file that contains that path. Git does much the same on systems without
+// links.
+func (u *unpacker) resolveLinks() error {
+	links := linkResolver{
+		unpacker:  u,
+		own:       maps.Clone(u.files),
+		fileNames: slices.Sorted(maps.Keys(u.files)),
+		linkNames: slices.Sorted(maps.Keys(u.links)),
+	}
+	for _, link := range links.linkNames {
 		if err := links.follow(link, link, nil); err != nil {
 			return err
 		}
@@ -27,32 +32,38 @@ func (u *unpacker) resolve() error {
 	return nil
 }
 
-// linked resolves the links of an archive.
-type linked struct {
+// linkResolver resolves the links of an archive.
+type linkResolver struct {
 	*unpacker
 	// own are the files that are not links.
 	own map[string]memfs.Node
-	// files and links are the sorted names of both.
-	files, links []string
+	// fileNames and linkNames are sorted, so that the entries of a folder can be found quickly.
+	fileNames, linkNames []string
 }
 
-// follow adds the target of a link at a path. through are the folders that were entered on the way.
-func (l linked) follow(at, link string, through []string) error {
-	target, ok := l.target(link)
+// follow adds the target of a link at a path. at differs from link if the link is inside a folder to which another
+// link points. through are the folders that were entered on the way.
+func (l linkResolver) follow(at, link string, through []string) error {
+	target, ok := l.resolvePath(link)
+	// The links point to each other, or to a folder that is being copied, or to one that contains the link.
 	isLoop := !ok || slices.Contains(through, target) || isBelow(link, target)
 	if isLoop {
-		return l.addFile(at, l.refusal(link, "is a link that points back to itself"))
+		return l.addFile(at, l.refusedEntry(link, "is a link that points back to itself"))
 	}
 	if len(through) == maxLinks {
 		reason := fmt.Sprintf("is a link that is reached through more than %d others", maxLinks)
-		return l.addFile(at, l.refusal(link, reason))
+		return l.addFile(at, l.refusedEntry(link, reason))
 	}
+
 	if content, isFile := l.own[target]; isFile {
 		return l.addFile(at, content)
 	}
-	files := below(l.files, target)
-	links := below(l.links, target)
+
+	// The target is a folder, or does not exist.
+	files := namesBelow(l.fileNames, target)
+	links := namesBelow(l.linkNames, target)
 	if len(files)+len(links) == 0 {
+		// It does not exist, so the link becomes a file with the path of its target.
 		return l.addFile(at, memfs.File([]byte(l.unpacker.links[link])))
 	}
 	for _, name := range files {
@@ -68,39 +79,44 @@ func (l linked) follow(at, link string, through []string) error {
 	return nil
 }
 
-// below returns the names in a folder. names must be sorted.
-func below(names []string, folder string) []string {
+// namesBelow returns the names in a folder. names must be sorted.
+func namesBelow(names []string, folder string) []string {
 	first, _ := slices.BinarySearch(names, folder+"/")
 	after, _ := slices.BinarySearch(names, folder+"0") // 0 follows the slash
 	return names[first:after]
 }
 
 // addFile adds a file, if the archive stays within the limits.
-func (l linked) addFile(name string, file memfs.Node) error {
+func (l linkResolver) addFile(name string, file memfs.Node) error {
 	l.unpacker.files[name] = file
 	return l.countEntry()
 }
 
-// target returns the path after all links in it are resolved. It returns false if the links form a
+// resolvePath returns the path after all links in it are resolved. It returns false if the links form a
 // loop.
-func (l linked) target(name string) (string, bool) {
+func (l linkResolver) resolvePath(name string) (string, bool) {
+	// at is the part of the path that is resolved, and rest has the names that follow.
 	at := "."
 	rest := strings.Split(name, "/")
 	for hops := 0; len(rest) > 0; {
 		next := path.Join(at, rest[0])
 		rest = rest[1:]
 		if l.own[next].IsRefused() {
+			// For example, this part is a link that leaves the archive. Everything below it gets the same error.
 			return next, true
 		}
+
 		to, isLink := l.unpacker.links[next]
 		if !isLink {
 			at = next
 			continue
 		}
+
 		hops++
 		if hops > maxLinks {
 			return "", false
 		}
+		// Targets are stored as paths from the root, so start again there.
 		at = "."
 		rest = append(strings.Split(to, "/"), rest...)
 	}

@@ -10,7 +10,8 @@ import (
 
 func (r Registry) hasLogin() bool { return r.Username != "" || r.Password != "" || r.Token != "" }
 
-// helmRepositories returns what `helm repo add` has stored on this machine.
+// helmRepositories returns what `helm repo add` has stored on this machine. If Helm's file is missing or cannot be
+// read, there are none.
 func helmRepositories() []*repo.Entry {
 	file, err := repo.LoadFile(cli.New().RepositoryConfig)
 	if err != nil {
@@ -26,8 +27,9 @@ func (a Downloader) withHelmLogin(repository string) Downloader {
 	if known.hasLogin() || IsBucketURL(repository) {
 		return a
 	}
+
 	for _, entry := range helmRepositories() {
-		sameURL := strings.TrimSuffix(plain(entry.URL), "/") == strings.TrimSuffix(plain(repository), "/")
+		sameURL := strings.TrimSuffix(normaliseURL(entry.URL), "/") == strings.TrimSuffix(normaliseURL(repository), "/")
 		if entry.Password != "" && sameURL {
 			known.URL = repository
 			known.Username = entry.Username

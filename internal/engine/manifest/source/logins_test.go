@@ -56,13 +56,13 @@ func TestLoginsOfHelm(t *testing.T) {
 func TestProfileOfAWS(t *testing.T) {
 	withoutLogins(t)
 	guarded := Bucket{Endpoint: serving(t, httptest.NewServer, bucketOf(t, "me", map[string]string{"a.yaml": "a"})).URL, Name: bucket.Name}
-	_, _, err := guarded.open(t.Context(), true)
+	_, _, err := guarded.logInAndList(t.Context(), true)
 	wantError(t, err, "403", "no valid login for AWS: ")
 
 	folder := write(t, map[string]string{"config": "[profile team]\naws_access_key_id = me\naws_secret_access_key = a-password\n"})
 	t.Setenv("AWS_CONFIG_FILE", filepath.Join(folder, "config"))
 	t.Setenv("AWS_PROFILE", "team")
-	if _, listed, err := guarded.open(t.Context(), true); err != nil || len(listed) != 1 {
+	if _, listed, err := guarded.logInAndList(t.Context(), true); err != nil || len(listed) != 1 {
 		t.Errorf("got %v, %v", listed, err)
 	}
 	// Servers of others do not get the profile.

@@ -37,8 +37,9 @@ type Reference struct {
 // Pin is the content of a reference at one moment.
 type Pin = component.Pin
 
-// lost explains an error in the download of a pin, if the server no longer has the content.
-func lost(p Pin, err error) error {
+// explainLostPin adds advice to the error of a download, if the server no longer has the content that the plan has
+// used. Other errors, and those without a pin, stay as they are.
+func explainLostPin(p Pin, err error) error {
 	if p.Digest == "" || !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -63,20 +64,23 @@ type Downloader struct {
 	Indexes *Indexes
 	// AcceptedDigests are those of chart archives that are used although their index states another one.
 	AcceptedDigests []string
-	// forStranger means that the address does not come from the user, but from a downloaded file or the cluster.
-	forStranger bool
+	// namedByThirdParty means that the address does not come from the user, but from a downloaded file or the
+	// cluster. A bucket then does not get the cloud login of this machine, unless a registry block names it.
+	namedByThirdParty bool
 }
 
-// current returns the current content of a URL. If the content is cached, the server is only asked
+// fetchCurrent returns the current content of a URL. If the content is cached, the server is only asked
 // whether it has changed (RFC 9110, section 13.1.2). So the credentials are checked each time.
-func (a Downloader) current(ctx context.Context, address, origin string, limit int64) ([]byte, error) {
+func (a Downloader) fetchCurrent(ctx context.Context, address, origin string, limit int64) ([]byte, error) {
 	key := "url " + address
 	stored, _ := a.Cache.Get(key)
+	// The cache has the ETag in the first line, and then the content.
 	tag, known, _ := bytes.Cut(stored, []byte("\n"))
 	headers := http.Header{}
 	if len(tag) > 0 {
 		headers.Set("If-None-Match", string(tag))
 	}
+
 	resp, err := a.get(ctx, address, origin, headers)
 	if err != nil {
 		return nil, err
@@ -85,6 +89,7 @@ func (a Downloader) current(ctx context.Context, address, origin string, limit i
 	if resp.StatusCode == http.StatusNotModified {
 		return known, nil
 	}
+
 	content, err := readBody(resp, limit)
 	if now := resp.Header.Get("ETag"); err == nil && now != "" {
 		a.Cache.Put(key, append([]byte(now+"\n"), content...))

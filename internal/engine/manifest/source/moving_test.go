@@ -120,7 +120,7 @@ func TestCache(t *testing.T) {
 	old := time.Now().Add(-time.Hour)
 	for _, key := range []string{"a", "b", "c", "d"} {
 		cache.Put(key, bytes.Repeat([]byte(key), 230))
-		if err := os.Chtimes(cache.file(key), old, old); err != nil {
+		if err := os.Chtimes(cache.pathOf(key), old, old); err != nil {
 			t.Fatal(err)
 		}
 		// What is used stays.
@@ -137,7 +137,7 @@ func TestCache(t *testing.T) {
 	if len(kept) != 3 {
 		t.Errorf("the cache of 1000 bytes keeps %v of 262 bytes each", kept)
 	}
-	if err := os.WriteFile(cache.file("a"), bytes.Repeat([]byte("x"), 300), 0o600); err != nil {
+	if err := os.WriteFile(cache.pathOf("a"), bytes.Repeat([]byte("x"), 300), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if _, ok := cache.Get("a"); ok {
@@ -156,7 +156,7 @@ func TestAFileInUseCanLeaveTheCache(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer stored.file.Close()
-	if err := os.Remove(cache.file("a")); err != nil {
+	if err := os.Remove(cache.pathOf("a")); err != nil {
 		t.Fatal(err)
 	}
 	if content, err := io.ReadAll(stored); err != nil || string(content) != "content" {

@@ -30,18 +30,19 @@ const (
 	maxTags = 100_000
 )
 
-// repository returns a client for a repository in an OCI registry, "oci://host/path". Its
+// ociRepository returns a client for a repository in an OCI registry, "oci://host/path". Its
 // credentials come from the configuration of the provider or, if there are none, from this
 // machine.
 //
 // OCI registries are read with oras-go, which accepts a context. Helm's client does not. The tests
 // use the registry of go-containerregistry, because it is the only one without further modules.
-func (r Registries) repository(address string) (*remote.Repository, error) {
+func (r Registries) ociRepository(address string) (*remote.Repository, error) {
 	known := r.For(address)
 	repository, err := remote.NewRepository(strings.TrimPrefix(strings.TrimSuffix(address, "/"), ociScheme))
 	if err != nil {
 		return nil, fmt.Errorf("the URL is not a valid OCI reference: %w", err)
 	}
+
 	scheme := "https://"
 	if known.PlainHTTP {
 		scheme = "http://"
@@ -51,10 +52,13 @@ func (r Registries) repository(address string) (*remote.Repository, error) {
 		return nil, err
 	}
 	repository.PlainHTTP = known.PlainHTTP
+
 	if !known.hasLogin() {
+		// Use the logins of `helm registry login` and `docker login`.
 		repository.Client = storedLogins{client: client, key: tokenKey{address: address}, known: known}
 		return repository, nil
 	}
+
 	login := auth.Credential{Username: known.Username, Password: known.Password, AccessToken: known.Token}
 	repository.Client = &auth.Client{
 		Client:     client,
@@ -73,6 +77,7 @@ type tokenKey struct {
 	login   auth.Credential
 }
 
+// cache returns the tokens that this process has got for the repository with this login.
 func (k tokenKey) cache() auth.Cache {
 	cache, _ := tokens.LoadOrStore(k, auth.NewCache())
 	return cache.(auth.Cache)
@@ -82,9 +87,10 @@ func (k tokenKey) cache() auth.Cache {
 func manifestText(ctx context.Context, repository *remote.Repository, reference string) ([]byte, error) {
 	descriptor, reader, err := repository.FetchReference(ctx, reference)
 	if err != nil {
-		return nil, explain(ctx, repository, err)
+		return nil, explainRegistryError(ctx, repository, err)
 	}
 	defer reader.Close()
+
 	if descriptor.Size > maxManifest {
 		return nil, errors.New("the manifest is too large")
 	}
@@ -112,8 +118,8 @@ func manifestOf(ctx context.Context, repository *remote.Repository, reference st
 	return parseManifest(text)
 }
 
-// layer downloads one layer, and checks its size and digest.
-func layer(ctx context.Context, repository *remote.Repository, of ocispec.Descriptor) ([]byte, error) {
+// fetchLayer downloads one layer, and checks its size and digest.
+func fetchLayer(ctx context.Context, repository *remote.Repository, of ocispec.Descriptor) ([]byte, error) {
 	if of.Size > maxArchive {
 		return nil, fmt.Errorf("the content is larger than %d MiB", int64(maxArchive)>>20)
 	}
@@ -124,22 +130,24 @@ func layer(ctx context.Context, repository *remote.Repository, of ocispec.Descri
 	return text, nil
 }
 
-// explain turns the response of a registry into an error for users, which lists the existing tags
+// explainRegistryError turns the response of a registry into an error for users, which lists the existing tags
 // if one is missing.
-func explain(ctx context.Context, repository *remote.Repository, err error) error {
+func explainRegistryError(ctx context.Context, repository *remote.Repository, err error) error {
 	var noTLS tls.RecordHeaderError
 	switch {
 	case errors.As(err, &noTLS), errors.Is(err, http.ErrSchemeMismatch):
 		return errors.New("the registry does not use TLS. If this is intended, set plain_http = true in a registry block of the provider")
-	case refusalIn(nil, err) != 0:
-		// Without configured credentials, storedLogins has explained the refusal.
-		return refusalIn(nil, err).refused(sendsToken(ctx, repository))
+	case loginRefusalIn(nil, err) != 0:
+		// The registry has refused the configured login. Without one, storedLogins has already replaced the
+		// refusal by its own error, which does not match this case.
+		return loginRefusalIn(nil, err).refused(sendsToken(ctx, repository))
 	case errors.Is(err, errdef.ErrNotFound):
-		tags, listing := tagsOf(ctx, repository)
-		if listing != nil {
-			return absent("the registry has no such repository")
+		// The error does not say whether the repository or the tag is missing. The list of tags does.
+		tags, listErr := tagsOf(ctx, repository)
+		if listErr != nil {
+			return absentError("the registry has no such repository")
 		}
-		return absent("the registry does not have this version; it has: " + cmp.Or(phrase.Listed(tags), "none"))
+		return absentError("the registry does not have this version; it has: " + cmp.Or(phrase.Listed(tags), "none"))
 	}
 	return withoutURL(err)
 }
@@ -148,15 +156,16 @@ func explain(ctx context.Context, repository *remote.Repository, err error) erro
 func sendsToken(ctx context.Context, repository *remote.Repository) bool {
 	client, configured := repository.Client.(*auth.Client)
 	if !configured {
+		// The client is a storedLogins, which means that the provider has no login for the repository.
 		return false
 	}
 	login, err := client.Credential(ctx, repository.Reference.Host())
 	return err == nil && login.AccessToken != ""
 }
 
-// refusalIn returns the status with which a registry or its token service asks for another login; zero if it
+// loginRefusalIn returns the status with which a registry or its token service asks for another login; zero if it
 // does not. resp is nil if the request has failed.
-func refusalIn(resp *http.Response, err error) statusError {
+func loginRefusalIn(resp *http.Response, err error) statusError {
 	status := 0
 	var answer *errcode.ErrorResponse
 	switch {
@@ -167,27 +176,30 @@ func refusalIn(resp *http.Response, err error) statusError {
 	case errors.As(err, &answer):
 		status = answer.StatusCode
 	}
+
 	if status != http.StatusUnauthorized && status != http.StatusForbidden {
 		return 0
 	}
 	return statusError(status)
 }
 
-// absent is the error for content that a server does not have. It is [fs.ErrNotExist].
-type absent string
+// absentError is the error for content that a server does not have. It is [fs.ErrNotExist].
+type absentError string
 
 // Error returns the text.
-func (a absent) Error() string { return string(a) }
+func (a absentError) Error() string { return string(a) }
 
 // Is implements the interface of [errors.Is].
-func (a absent) Is(target error) bool { return target == fs.ErrNotExist }
+func (a absentError) Is(target error) bool { return target == fs.ErrNotExist }
 
+// tagsOf lists the tags of a repository, up to a limit.
 func tagsOf(ctx context.Context, repository *remote.Repository) ([]string, error) {
 	var tags []string
 	pages := 0
 	err := repository.Tags(ctx, "", func(page []string) error {
 		tags = append(tags, page...)
 		pages++
+		// The pages have a limit, too, because a server could send empty ones without end.
 		if len(tags) > maxTags || pages > maxTags/100 {
 			return fmt.Errorf("the repository has more than %d tags. Use a tag instead of a range of versions", maxTags)
 		}
@@ -200,7 +212,7 @@ func tagsOf(ctx context.Context, repository *remote.Repository) ([]string, error
 func newestTag(ctx context.Context, repository *remote.Repository, constraint string) (string, error) {
 	tags, err := tagsOf(ctx, repository)
 	if err != nil {
-		return "", explain(ctx, repository, err)
+		return "", explainRegistryError(ctx, repository, err)
 	}
 	return newestRelease(tags, constraint)
 }
@@ -209,7 +221,7 @@ func newestTag(ctx context.Context, repository *remote.Repository, constraint st
 func digestOfTag(ctx context.Context, repository *remote.Repository, tag string) (string, error) {
 	descriptor, err := repository.Resolve(ctx, tag)
 	if err != nil {
-		return "", explain(ctx, repository, err)
+		return "", explainRegistryError(ctx, repository, err)
 	}
 	return descriptor.Digest.String(), nil
 }

@@ -57,18 +57,20 @@ func (o OCI) At(pin Pin) Source {
 // Resolve returns the current tag and the digest of its manifest. The revision contains both, in
 // the format of Flux: "v1.2.3@sha256:…".
 func (o OCI) Resolve(ctx context.Context) (Pin, error) {
-	tag, digest, err := o.now(ctx)
+	tag, digest, err := o.resolveTag(ctx)
 	if err != nil {
 		return Pin{}, fmt.Errorf("%s: %w", o, err)
 	}
 	return Pin{Reference: o.Reference().Name, Revision: tag + "@" + digest, Digest: digest}, nil
 }
 
-func (o OCI) now(ctx context.Context) (tag, digest string, err error) {
-	repository, err := o.Access.repository(o.URL)
+// resolveTag returns the configured tag, or else the highest one in the range, with the digest of its manifest.
+func (o OCI) resolveTag(ctx context.Context) (tag, digest string, err error) {
+	repository, err := o.Access.ociRepository(o.URL)
 	if err != nil {
 		return "", "", err
 	}
+
 	tag = o.Tag
 	if tag == "" {
 		if tag, err = newestTag(ctx, repository, o.Version); err != nil {
@@ -82,42 +84,48 @@ func (o OCI) now(ctx context.Context) (tag, digest string, err error) {
 // Load downloads and unpacks the artifact. It checks the signature first, even if the content is
 // cached.
 func (o OCI) Load(ctx context.Context) (*Artifact, error) {
-	meant := o.pin
+	// A digest in the configuration wins over the plan's pin. Without both, use the current content of the tag.
+	expected := o.pin
 	if o.Digest != "" {
-		meant = Pin{Revision: o.Digest, Digest: o.Digest}
+		expected = Pin{Revision: o.Digest, Digest: o.Digest}
 	}
-	if meant.Digest == "" {
+	if expected.Digest == "" {
 		pin, err := o.Resolve(ctx)
 		if err != nil {
 			return nil, err
 		}
 		return o.At(pin).Load(ctx)
 	}
-	if err := o.Access.mayBeUnsigned(o.URL, o.Verify); err != nil {
+
+	if err := o.Access.checkSignaturePolicy(o.URL, o.Verify); err != nil {
 		return nil, fmt.Errorf("%s: %w", o, err)
 	}
-	key := fmt.Sprintf("%s@%s %s %q %q", o.URL, meant.Digest, meant.Revision, o.MediaType, o.Verify)
+	// The key includes Verify, so that a component never gets an artifact that was loaded without its check.
+	key := fmt.Sprintf("%s@%s %s %q %q", o.URL, expected.Digest, expected.Revision, o.MediaType, o.Verify)
 	return loadOnce(ctx, key, func() (*Artifact, error) {
-		artifact, err := o.download(ctx, meant)
+		artifact, err := o.download(ctx, expected)
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", o, lost(o.pin, err))
+			return nil, fmt.Errorf("%s: %w", o, explainLostPin(o.pin, err))
 		}
 		return artifact, nil
 	})
 }
 
-func (o OCI) download(ctx context.Context, meant Pin) (*Artifact, error) {
-	digest := meant.Digest
+// download checks the signature, and then reads the manifest and the layers of a pin, from the cache if possible.
+func (o OCI) download(ctx context.Context, expected Pin) (*Artifact, error) {
+	digest := expected.Digest
 	if o.Verify.CosignKey != "" {
-		if err := o.Access.cosigned(ctx, o.URL, digest, o.Verify.CosignKey); err != nil {
+		if err := o.Access.checkCosignSignature(ctx, o.URL, digest, o.Verify.CosignKey); err != nil {
 			return nil, err
 		}
 	}
-	repository, err := o.Access.repository(o.URL)
+
+	repository, err := o.Access.ociRepository(o.URL)
 	if err != nil {
 		return nil, err
 	}
-	text, err := o.Access.cached("manifest "+o.URL+"@"+digest, func() ([]byte, error) { return manifestText(ctx, repository, digest) })
+	text, err := o.Access.cached("manifest "+o.URL+"@"+digest,
+		func() ([]byte, error) { return manifestText(ctx, repository, digest) })
 	if err != nil {
 		return nil, err
 	}
@@ -125,13 +133,15 @@ func (o OCI) download(ctx context.Context, meant Pin) (*Artifact, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	artifact, err := joinLayers(ctx, manifest.Layers, o.MediaType, func(of ocispec.Descriptor) ([]byte, error) {
-		return o.Access.cached("layer "+o.URL+"@"+of.Digest.String(), func() ([]byte, error) { return layer(ctx, repository, of) })
+		return o.Access.cached("layer "+o.URL+"@"+of.Digest.String(),
+			func() ([]byte, error) { return fetchLayer(ctx, repository, of) })
 	})
 	if err != nil {
 		return nil, err
 	}
 	artifact.URL = o.URL
-	artifact.Revision = meant.Revision
+	artifact.Revision = expected.Revision
 	return artifact, nil
 }

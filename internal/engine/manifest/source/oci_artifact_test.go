@@ -17,7 +17,7 @@ import (
 // pushed is an artifact with these layers, by media type and title, and its digest.
 func pushed(t *testing.T, address string, known Registries, layers ...ociLayer) string {
 	t.Helper()
-	repository, err := known.repository(address)
+	repository, err := known.ociRepository(address)
 	if err != nil {
 		t.Fatal(err)
 	}

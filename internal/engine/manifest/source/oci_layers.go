@@ -30,6 +30,8 @@ func joinLayers(
 	if err != nil {
 		return nil, err
 	}
+
+	// Archives come first, so that their files win over single files with the same names.
 	l := layers{unpacker: newUnpacker("the artifact"), fetch: fetch}
 	for _, of := range archives {
 		if err := l.addArchive(ctx, of); err != nil {
@@ -41,6 +43,7 @@ func joinLayers(
 			return nil, err
 		}
 	}
+
 	if err := errors.Join(checkTree(l.files), checkFiles(l.files)); err != nil {
 		return nil, err
 	}
@@ -48,6 +51,7 @@ func joinLayers(
 	return &l.artifact, nil
 }
 
+// addArchive downloads a layer that is an archive, and adds its files.
 func (l *layers) addArchive(ctx context.Context, of ocispec.Descriptor) error {
 	text, err := l.fetch(of)
 	if err != nil {
@@ -57,6 +61,7 @@ func (l *layers) addArchive(ctx context.Context, of ocispec.Descriptor) error {
 	if err != nil {
 		return err
 	}
+
 	l.artifact.Packaged = isHelmPackage(text)
 	for name, file := range files {
 		if err := l.reserve(name, file.Size()); err != nil {
@@ -67,7 +72,8 @@ func (l *layers) addArchive(ctx context.Context, of ocispec.Descriptor) error {
 	return nil
 }
 
-// addFile adds a single file. If it is attached to an archive and does not fit, it only gets a note.
+// addFile adds a layer that is a single file. attached means that the artifact also has an archive. Then a file
+// with an unusable name, or beyond the limits, is no error: it is left out with a note.
 func (l *layers) addFile(of ocispec.Descriptor, attached bool) error {
 	name, err := entryName(titleOf(of))
 	if err == nil {
@@ -80,6 +86,7 @@ func (l *layers) addFile(of ocispec.Descriptor, attached bool) error {
 	if err != nil {
 		return err
 	}
+
 	if attached {
 		l.artifact.Attached = append(l.artifact.Attached, name)
 	}
@@ -103,6 +110,7 @@ func (l *layers) reserve(name string, size int64) error {
 	return l.countEntry()
 }
 
+// titleOf returns the file name that ORAS has given a layer. It is empty if there is none.
 func titleOf(of ocispec.Descriptor) string { return of.Annotations[ocispec.AnnotationTitle] }
 
 // contentLayers returns the layers that contain files. If mediaType is set, only layers of that type
@@ -114,12 +122,16 @@ func contentLayers(all []ocispec.Descriptor, mediaType string) (archives, files 
 		isTar := strings.HasSuffix(of.MediaType, "tar+gzip") || strings.HasSuffix(of.MediaType, "tar.gzip")
 		switch {
 		case mediaType != "" && of.MediaType != mediaType:
+			// The user has selected another type.
 		case isTar, mediaType != "" && titleOf(of) == "":
+			// A selected layer without a title cannot be a single file, so it is taken for an archive, whatever
+			// its type.
 			archives = append(archives, of)
 		case titleOf(of) != "":
 			files = append(files, of)
 		}
 	}
+
 	isUntitled := func(of ocispec.Descriptor) bool { return titleOf(of) == "" }
 	switch {
 	case len(archives) > 1 && slices.ContainsFunc(archives, isUntitled):
@@ -128,7 +140,8 @@ func contentLayers(all []ocispec.Descriptor, mediaType string) (archives, files 
 	case len(archives)+len(files) > 0:
 		return archives, files, nil
 	case mediaType != "":
-		return nil, nil, fmt.Errorf("the artifact has no layer of type %s. Existing types: %s", mediaType, cmp.Or(phrase.Listed(types), "none"))
+		return nil, nil, fmt.Errorf("the artifact has no layer of type %s. Existing types: %s",
+			mediaType, cmp.Or(phrase.Listed(types), "none"))
 	}
 	return nil, nil, errors.New("the artifact has neither an archive (a layer of type tar+gzip) nor files with titles")
 }

@@ -33,36 +33,46 @@ var loginStores = []loginStore{
 	}},
 }
 
-// login returns the login for a host, which is empty if there is none. remark says where the login is from, or why
-// the store has failed. It never quotes an error, which can contain the output of a credential helper.
+// login returns the login for a host, which is empty if there is none. remark is for the error in case the
+// registry refuses everything. It says where the login is from, or why the store has failed. It never quotes an
+// error, which can contain the output of a credential helper.
 func (s loginStore) login(ctx context.Context, host string) (login auth.Credential, remark string) {
 	store, err := s.open()
 	if err != nil {
 		return auth.EmptyCredential, fmt.Sprintf("The file with the logins of `%s` cannot be read", s.command)
 	}
+
+	// Only the trace tells which credential helper the library has run, if any.
 	helper := ""
-	ctx = trace.WithExecutableTrace(ctx, &trace.ExecutableTrace{ExecuteStart: func(name, _ string) { helper = name }})
+	ctx = trace.WithExecutableTrace(ctx,
+		&trace.ExecutableTrace{ExecuteStart: func(name, _ string) { helper = name }})
 	login, err = credentials.Credential(store)(ctx, host)
+
 	switch {
 	case errors.Is(err, exec.ErrNotFound):
-		return auth.EmptyCredential, fmt.Sprintf("The credential helper %s, which %s names, is not installed", helper, store.ConfigPath())
+		return auth.EmptyCredential, fmt.Sprintf("The credential helper %s, which %s names, is not installed",
+			helper, store.ConfigPath())
 	case err != nil && helper != "":
-		return auth.EmptyCredential, fmt.Sprintf("The credential helper %s, which %s names, has failed", helper, store.ConfigPath())
+		return auth.EmptyCredential, fmt.Sprintf("The credential helper %s, which %s names, has failed",
+			helper, store.ConfigPath())
 	case err != nil:
 		return auth.EmptyCredential, fmt.Sprintf("The login in %s cannot be read", store.ConfigPath())
 	case login == auth.EmptyCredential:
 		return login, ""
 	}
-	return login, fmt.Sprintf("The registry refused the login of `%s` (%s)", s.command, cmp.Or(helper, store.ConfigPath()))
+	return login, fmt.Sprintf("The registry refused the login of `%s` (%s)",
+		s.command, cmp.Or(helper, store.ConfigPath()))
 }
 
 // loginSearch goes through the stored logins for one request.
 type loginSearch struct {
+	// stores have not been asked yet.
 	stores []loginStore
 	sent   []auth.Credential
 	// remarks explain the logins that were sent, and the stores that have failed.
 	remarks []string
-	// asked means that the registry has asked for a login, and ended that none was left.
+	// asked means that the registry has asked for a login in the current attempt. ended means that no login was
+	// left, so that the attempt was anonymous.
 	asked, ended bool
 }
 
@@ -75,11 +85,13 @@ func (l *loginSearch) next(ctx context.Context, host string) (auth.Credential, e
 		if remark != "" {
 			l.remarks = append(l.remarks, remark)
 		}
+		// Helm and Docker often have the same login, which is only tried once.
 		if login != auth.EmptyCredential && !slices.Contains(l.sent, login) {
 			l.sent = append(l.sent, login)
 			return login, nil
 		}
 	}
+
 	l.ended = true
 	return auth.EmptyCredential, nil
 }
@@ -87,7 +99,8 @@ func (l *loginSearch) next(ctx context.Context, host string) (auth.Credential, e
 // failure returns the error after the registry has refused everything.
 func (l *loginSearch) failure(status statusError, known Registry) error {
 	if len(l.remarks) == 0 {
-		return fmt.Errorf("%w. %s. %s", status, known.withoutLogin(), loginAdvice)
+		// This machine has no login for the registry.
+		return fmt.Errorf("%w. %s. %s", status, known.whyNoLogin(), loginAdvice)
 	}
 	return fmt.Errorf("%w. %s. Log in again, or set username and password, or token, in a registry block of the provider",
 		status, strings.Join(l.remarks, ". "))
@@ -105,30 +118,38 @@ type storedLogins struct {
 func (s storedLogins) Do(req *http.Request) (*http.Response, error) {
 	search := &loginSearch{stores: loginStores}
 	cache := s.key.cache()
-	var first statusError
+	// The error reports the first refusal, which is that of the preferred login. It is zero in the first attempt.
+	var firstRefusal statusError
 	for {
 		search.asked = false
 		client := &auth.Client{Client: s.client, Credential: search.next, Cache: cache}
 		resp, err := client.Do(req)
-		refusal := refusalIn(resp, err)
-		// Some registries tell anonymous users that a private repository does not exist.
+
+		refusal := loginRefusalIn(resp, err)
+		// Some registries tell anonymous users that a private repository does not exist. After refused logins,
+		// that is one more refusal.
 		anonymousAfterLogins := search.ended && len(search.sent) > 0
 		hidden := anonymousAfterLogins && resp != nil && resp.StatusCode == http.StatusNotFound
 		if refusal == 0 && !hidden {
-			if first != 0 && err == nil {
+			if firstRefusal != 0 && err == nil {
+				// A later login has worked. The following requests use its token.
 				tokens.Store(s.key, cache)
 			}
 			return resp, err
 		}
+
 		if resp != nil {
 			_ = resp.Body.Close()
 		}
-		// The first attempt may have used a token from the cache instead of asking for a login.
-		refusedAgainUnasked := !search.asked && first != 0
+		// The first attempt may have used a token from the cache instead of asking for a login. But if a later one
+		// is not asked either, no login can help.
+		refusedAgainUnasked := !search.asked && firstRefusal != 0
 		if search.ended || refusedAgainUnasked {
-			return nil, search.failure(cmp.Or(first, refusal), s.known)
+			return nil, search.failure(cmp.Or(firstRefusal, refusal), s.known)
 		}
-		first = cmp.Or(first, refusal)
+
+		firstRefusal = cmp.Or(firstRefusal, refusal)
+		// With the cached token of the refused login, the client might not ask for the next one.
 		cache = auth.NewCache()
 	}
 }

@@ -86,7 +86,7 @@ func TestStoredLogins(t *testing.T) {
 			t.Cleanup(tokens.Clear)
 			// The second request reuses the token of the first.
 			for range 2 {
-				repository, err := Registries{{URL: ociScheme + host, PlainHTTP: true}}.repository(ociScheme + host + "/page")
+				repository, err := Registries{{URL: ociScheme + host, PlainHTTP: true}}.ociRepository(ociScheme + host + "/page")
 				if err != nil {
 					t.Fatal(err)
 				}

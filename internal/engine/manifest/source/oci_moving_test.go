@@ -33,7 +33,7 @@ func openRegistry(t *testing.T, spoil func(http.Handler) http.Handler) (server *
 func tagged(t *testing.T, address string, known Registries, text string, tags ...string) string {
 	t.Helper()
 	digest := pushed(t, address, known, ociLayer{"application/yaml", "a.yaml", []byte(text)})
-	repository, err := known.repository(address)
+	repository, err := known.ociRepository(address)
 	if err != nil {
 		t.Fatal(err)
 	}

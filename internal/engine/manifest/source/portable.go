@@ -37,11 +37,13 @@ func (s *Selection) Portable(uses FileUses) *Selection {
 	return &portable
 }
 
-// normalise removes what depends on the machine from files, if the selection is one of [Selection.Portable].
+// normalise removes what depends on the machine from files, if the selection is one of [Selection.Portable]. It
+// changes the map, and returns it.
 func (s *Selection) normalise(files map[string][]byte) map[string][]byte {
 	if s.uses == nil {
 		return files
 	}
+
 	for name, content := range files {
 		switch {
 		case isSystemFile(name) && !s.uses.IsNamed(name):

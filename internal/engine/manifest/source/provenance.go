@@ -29,6 +29,8 @@ func pgpKeys(text string) (openpgp.EntityList, error) {
 	if !ok {
 		return nil, errors.New("the value contains no armored public key (gpg --armor --export)")
 	}
+
+	// The library only reads the first armored block of a text.
 	var keys openpgp.EntityList
 	for part := range strings.SplitSeq(armored, armorStart) {
 		some, err := openpgp.ReadArmoredKeyRing(strings.NewReader(armorStart + part))
@@ -47,6 +49,7 @@ func checkProvenance(archive, file []byte, keyring string) error {
 	if err != nil {
 		return fmt.Errorf("keyring: %w", err)
 	}
+
 	block, _ := clearsign.Decode(file)
 	if block == nil {
 		return errors.New("the provenance file has no signature")
@@ -58,6 +61,7 @@ func checkProvenance(archive, file []byte, keyring string) error {
 	if err != nil {
 		return fmt.Errorf("the signature of the provenance file is not valid: %w", err)
 	}
+
 	// The file contains the metadata of the chart first, and then the digests.
 	_, text, _ := bytes.Cut(block.Plaintext, []byte("\n...\n"))
 	var signed provenance.SumCollection
@@ -66,17 +70,21 @@ func checkProvenance(archive, file []byte, keyring string) error {
 	}
 	digests := slices.Sorted(maps.Values(signed.Files))
 	if digest := digestOf(archive); !slices.Contains(digests, digest) {
-		return fmt.Errorf("the chart does not match its provenance file: expected digest %s, got %s", cmp.Or(phrase.Listed(digests), "none"), digest)
+		return fmt.Errorf("the chart does not match its provenance file: expected digest %s, got %s",
+			cmp.Or(phrase.Listed(digests), "none"), digest)
 	}
 	return nil
 }
 
 // checkSigner returns an error if no key of the keyring has signed the archive of a chart.
 func (c RepositoryChart) checkSigner(ctx context.Context, archive []byte) error {
+	// A cached provenance file is checked again, because the keyring may have changed. If it fails, the server may
+	// have a newer one.
 	key := "provenance of " + c.key()
 	if file, ok := c.Access.Cache.Get(key); ok && checkProvenance(archive, file, c.Verify.Keyring) == nil {
 		return nil
 	}
+
 	fetch := c.provenanceOfRepository
 	if c.isOCI() {
 		fetch = c.provenanceOfRegistry
@@ -99,7 +107,7 @@ const maxProvenance = 1 << 20
 
 // provenanceOfRepository downloads the provenance file next to the archive of a chart.
 func (c RepositoryChart) provenanceOfRepository(ctx context.Context) ([]byte, error) {
-	entry, err := c.entry(ctx, c.pin.Revision)
+	entry, err := c.findInIndex(ctx, c.pin.Revision)
 	if err != nil {
 		return nil, err
 	}
@@ -107,6 +115,7 @@ func (c RepositoryChart) provenanceOfRepository(ctx context.Context) ([]byte, er
 	if err != nil {
 		return nil, err
 	}
+
 	file, err := c.download(ctx, at, provenanceFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("the chart is not signed: the repository has no provenance file %s.prov", at)

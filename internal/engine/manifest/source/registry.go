@@ -51,9 +51,9 @@ type Registries []Registry
 func (r Registries) For(address string) Registry {
 	var best Registry
 	longest := 0
-	address = plain(address)
+	address = normaliseURL(address)
 	for _, registry := range r {
-		prefix := strings.TrimSuffix(plain(registry.URL), "/")
+		prefix := strings.TrimSuffix(normaliseURL(registry.URL), "/")
 		matches := address == prefix || strings.HasPrefix(address, prefix+"/")
 		if matches && len(prefix) >= longest {
 			best = registry
@@ -63,9 +63,9 @@ func (r Registries) For(address string) Registry {
 	return best
 }
 
-// plain normalises a URL: "git@host:path" becomes "ssh://host/path", and the host is in lower case,
-// without a user and without the default port of its scheme.
-func plain(address string) string {
+// normaliseURL returns the form in which URLs are compared: "git@host:path" becomes "ssh://host/path". The host is
+// in lower case, without a user and without the default port of its scheme.
+func normaliseURL(address string) string {
 	at, isSSH := sshURL(address)
 	if !isSSH {
 		parsed, err := url.Parse(address)
@@ -74,6 +74,7 @@ func plain(address string) string {
 		}
 		at = parsed
 	}
+
 	at.User = nil
 	at.Host = hostOf(at)
 	return at.String()
@@ -82,6 +83,7 @@ func plain(address string) string {
 // usualPorts are the default ports of URL schemes.
 var usualPorts = map[string]string{"http": ":80", "https": ":443", "oci": ":443", sshScheme: ":22"}
 
+// hostOf returns the host in lower case, with its port unless that is the default.
 func hostOf(at *url.URL) string {
 	return strings.TrimSuffix(strings.ToLower(at.Host), usualPorts[at.Scheme])
 }
@@ -90,7 +92,8 @@ func hostOf(at *url.URL) string {
 func (r Registries) Secrets() []string {
 	var all []string
 	for _, registry := range r {
-		all = append(all, registry.Password, registry.Token, registry.ClientKey, registry.SSHPrivateKey, registry.SSHPassphrase)
+		all = append(all,
+			registry.Password, registry.Token, registry.ClientKey, registry.SSHPrivateKey, registry.SSHPassphrase)
 		all = slices.AppendSeq(all, maps.Values(registry.Headers))
 	}
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
@@ -104,6 +107,7 @@ func (r Registry) client() (*http.Client, error) {
 	if r.Username != "" && r.Token != "" {
 		return nil, errors.New("the registry block has both username and token, which only buckets support")
 	}
+
 	transport, err := r.transport()
 	return &http.Client{Transport: retrying(transport), Timeout: fetchTimeout, CheckRedirect: withoutCredentials}, err
 }
@@ -141,6 +145,7 @@ func (r Registry) transport() (*http.Transport, error) {
 	return known.(*http.Transport), nil
 }
 
+// newTransport returns a transport with the registry's settings for TLS.
 func (r Registry) newTransport() (*http.Transport, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12, InsecureSkipVerify: r.Insecure} // the user asked for it
 	if r.CACertificate != "" {
@@ -156,6 +161,7 @@ func (r Registry) newTransport() (*http.Transport, error) {
 		}
 		config.Certificates = []tls.Certificate{pair}
 	}
+
 	transport := http.DefaultTransport.(*http.Transport).Clone()
 	transport.TLSClientConfig = config
 	// Terraform handles ten components at a time. With HTTP/1.1, Go would close all connections but two.
@@ -215,22 +221,27 @@ func (a Downloader) fetch(ctx context.Context, address, origin string, limit int
 }
 
 // get requests a URL. The status of the response is 200 or, with the header If-None-Match, 304.
-func (a Downloader) get(ctx context.Context, address, origin string, headers http.Header) (*http.Response, error) {
+func (a Downloader) get(
+	ctx context.Context, address, origin string, headers http.Header,
+) (*http.Response, error) {
 	resp, err := a.ask(ctx, http.MethodGet, address, origin, headers)
 	if err != nil {
 		return nil, err
 	}
+
 	isUnchanged := headers.Get("If-None-Match") != "" && resp.StatusCode == http.StatusNotModified
 	if resp.StatusCode != http.StatusOK && !isUnchanged {
 		_ = resp.Body.Close()
-		return nil, a.For(origin).failure(resp, loginAdvice)
+		return nil, a.For(origin).explainFailure(resp, loginAdvice)
 	}
 	return resp, nil
 }
 
 // ask requests a file from a web server or a bucket. origin is the address that has led to the file, such
 // as its repository.
-func (a Downloader) ask(ctx context.Context, method, address, origin string, headers http.Header) (*http.Response, error) {
+func (a Downloader) ask(
+	ctx context.Context, method, address, origin string, headers http.Header,
+) (*http.Response, error) {
 	if IsBucketURL(address) {
 		return a.askBucket(ctx, method, address, origin, headers)
 	}
@@ -238,7 +249,9 @@ func (a Downloader) ask(ctx context.Context, method, address, origin string, hea
 }
 
 // ask sends a request with headers. The response can have any status.
-func (r Registry) ask(ctx context.Context, method, address, origin string, headers http.Header) (*http.Response, error) {
+func (r Registry) ask(
+	ctx context.Context, method, address, origin string, headers http.Header,
+) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(ctx, method, address, nil)
 	if err != nil {
 		return nil, errors.New("the URL is not valid")
@@ -249,11 +262,14 @@ func (r Registry) ask(ctx context.Context, method, address, origin string, heade
 
 // send sends a request, with the credentials if they are valid for the host.
 func (r Registry) send(req *http.Request, origin string) (*http.Response, error) {
+	// If trusted stays empty, the request does not get the headers of the registry block either, which can be
+	// secret.
 	trusted := ""
 	if address := req.URL.String(); r.PassCredentials || sameHost(address, origin) {
 		r.authorize(req)
 		trusted = address
 	}
+
 	client, err := r.clientFor(trusted)
 	if err != nil {
 		return nil, err
@@ -265,11 +281,14 @@ func (r Registry) send(req *http.Request, origin string) (*http.Response, error)
 	return resp, nil
 }
 
+// readBody reads a response of at most limit bytes.
 func readBody(resp *http.Response, limit int64) ([]byte, error) {
 	errTooLarge := fmt.Errorf("the file is larger than %d MiB", limit>>20)
 	if resp.ContentLength > limit {
 		return nil, errTooLarge
 	}
+
+	// The server may announce no length. One more byte is allowed, to notice that the limit is exceeded.
 	content, err := io.ReadAll(io.LimitReader(resp.Body, limit+1))
 	switch {
 	case err != nil:
@@ -280,6 +299,7 @@ func readBody(resp *http.Response, limit int64) ([]byte, error) {
 	return content, nil
 }
 
+// sameHost reports whether two URLs have the same scheme, host and port.
 func sameHost(one, other string) bool {
 	a, errA := url.Parse(one)
 	b, errB := url.Parse(other)
@@ -300,7 +320,9 @@ func withoutURL(err error) error {
 	case errors.As(err, &failed):
 		return failed.Err
 	case errors.As(err, &answer) && len(answer.Errors) > 0:
-		return fmt.Errorf("the server returned %d %s: %w", answer.StatusCode, http.StatusText(answer.StatusCode), answer.Errors)
+		// This is the error of an OCI registry, whose own text would contain the URL.
+		return fmt.Errorf("the server returned %d %s: %w",
+			answer.StatusCode, http.StatusText(answer.StatusCode), answer.Errors)
 	case errors.As(err, &answer):
 		return fmt.Errorf("the server returned %d %s", answer.StatusCode, http.StatusText(answer.StatusCode))
 	}

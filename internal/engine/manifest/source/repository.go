@@ -39,8 +39,8 @@ func (c RepositoryChart) String() string {
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " ")
 }
 
-// wanted returns the version or the range to look for.
-func (c RepositoryChart) wanted() string { return cmp.Or(c.Version, c.Installed, "*") }
+// wantedVersion returns the version or the range to look for.
+func (c RepositoryChart) wantedVersion() string { return cmp.Or(c.Version, c.Installed, "*") }
 
 // With returns the chart with settings for servers.
 func (c RepositoryChart) With(access Downloader) Source {
@@ -50,7 +50,7 @@ func (c RepositoryChart) With(access Downloader) Source {
 
 // Reference returns the chart with its version. Even an exact version can be published again.
 func (c RepositoryChart) Reference() Reference {
-	return Reference{Name: object.StripCredentials(c.String()), Loose: c.Digest == "" && !isExact(c.wanted())}
+	return Reference{Name: object.StripCredentials(c.String()), Loose: c.Digest == "" && !isExact(c.wantedVersion())}
 }
 
 // At returns the chart at a pin.
@@ -62,9 +62,9 @@ func (c RepositoryChart) At(pin Pin) Source {
 // Resolve returns the current version with its digest. This is the digest of the archive or, in an
 // OCI registry, of the manifest.
 func (c RepositoryChart) Resolve(ctx context.Context) (Pin, error) {
-	find := c.inRepository
+	find := c.resolveInIndex
 	if c.isOCI() {
-		find = c.inRegistry
+		find = c.resolveInRegistry
 	}
 	version, digest, err := find(ctx)
 	if err != nil {
@@ -84,18 +84,21 @@ func (c RepositoryChart) address() string {
 // Load downloads the chart. It checks the signature and the digest before it uses the content.
 func (c RepositoryChart) Load(ctx context.Context) (*Artifact, error) {
 	if c.pin.Digest == "" {
+		// No plan has fixed the version, so use the current one.
 		pin, err := c.Resolve(ctx)
 		if err != nil {
 			return nil, err
 		}
 		return c.At(pin).Load(ctx)
 	}
-	if err := c.Access.mayBeUnsigned(c.address(), c.Verify); err != nil {
+
+	if err := c.Access.checkSignaturePolicy(c.address(), c.Verify); err != nil {
 		return nil, fmt.Errorf("%s: %w", c, err)
 	}
-	key := fmt.Sprintf("%s %s %q", c.Access.accepting(c.key()), c.pin.Revision, c.Verify)
+	// The key includes Verify, so that a component never gets a chart that was loaded without its check.
+	key := fmt.Sprintf("%s %s %q", c.Access.withAcceptedDigests(c.key()), c.pin.Revision, c.Verify)
 	return loadOnce(ctx, key, func() (*Artifact, error) {
-		archive, err := c.verified(ctx)
+		archive, err := c.verifiedArchive(ctx)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c, err)
 		}
@@ -110,32 +113,37 @@ func (c RepositoryChart) Load(ctx context.Context) (*Artifact, error) {
 // key returns the address of the chart with the digest of its pin.
 func (c RepositoryChart) key() string { return c.address() + "@" + c.pin.Digest }
 
-// verified returns the archive of the pin after a check of its signature, even if it is cached.
-func (c RepositoryChart) verified(ctx context.Context) ([]byte, error) {
+// verifiedArchive returns the archive of the pin after a check of its signature, even if it is cached.
+func (c RepositoryChart) verifiedArchive(ctx context.Context) ([]byte, error) {
+	// cosign signs the digest of the manifest, so this check needs no download. A provenance file signs the
+	// archive itself.
 	if c.Verify.CosignKey != "" {
-		if err := c.Access.cosigned(ctx, c.address(), c.pin.Digest, c.Verify.CosignKey); err != nil {
+		if err := c.Access.checkCosignSignature(ctx, c.address(), c.pin.Digest, c.Verify.CosignKey); err != nil {
 			return nil, err
 		}
 	}
-	archive, err := c.Access.cached(c.Access.accepting(c.key()), func() ([]byte, error) {
+
+	archive, err := c.Access.cached(c.Access.withAcceptedDigests(c.key()), func() ([]byte, error) {
 		if c.isOCI() {
-			return c.fromRegistry(ctx)
+			return c.pullFromRegistry(ctx)
 		}
-		return c.fromRepository(ctx)
+		return c.downloadFromRepository(ctx)
 	})
+
 	if err == nil && c.Verify.Keyring != "" {
 		err = c.checkSigner(ctx, archive)
 	}
 	return archive, err
 }
 
-// artifact unpacks the archive of a chart.
+// artifact unpacks the archive, and checks that it contains the wanted chart in the version of the pin.
 func (c RepositoryChart) artifact(ctx context.Context, archive []byte) (*Artifact, error) {
 	tree, chart, err := downloadedChart(ctx, archive)
 	if err != nil {
 		return nil, err
 	}
-	// The pin of a digest without a version has that digest as its revision.
+
+	// If the user names a digest without an exact version, the pin has that digest as its revision.
 	pinHasVersion := c.pin.Revision != c.pin.Digest
 	isOtherVersion := pinHasVersion && !sameVersion(chart.Version, c.pin.Revision)
 	if chart.Name != c.Name || isOtherVersion {
@@ -163,33 +171,39 @@ func sameVersion(one, other string) bool {
 	return strings.TrimPrefix(one, "v") == strings.TrimPrefix(other, "v")
 }
 
-// inRepository finds the version in the index of a repository.
-func (c RepositoryChart) inRepository(ctx context.Context) (version, digest string, err error) {
-	entry, err := c.entry(ctx, c.wanted())
+// resolveInIndex finds the version in the index of a repository.
+func (c RepositoryChart) resolveInIndex(ctx context.Context) (version, digest string, err error) {
+	entry, err := c.findInIndex(ctx, c.wantedVersion())
 	if err != nil {
 		return "", "", err
 	}
+
+	// An index can point into an OCI registry, whose own block may require signatures. An invalid URL is reported
+	// by the download.
 	if at, _ := c.urlOf(entry); strings.HasPrefix(at, ociScheme) {
-		if err := c.Access.mayBeUnsigned(tagOrDigest.ReplaceAllString(at, ""), c.Verify); err != nil {
+		if err := c.Access.checkSignaturePolicy(tagOrDigest.ReplaceAllString(at, ""), c.Verify); err != nil {
 			return "", "", err
 		}
 	}
+
 	if entry.Digest != "" {
 		return entry.Version, withAlgorithm(entry.Digest), nil
 	}
+
 	// An index may omit the digest, so it is computed from the archive.
-	archive, err := c.archive(ctx, entry)
+	archive, err := c.downloadArchive(ctx, entry)
 	if err != nil {
 		return "", "", err
 	}
 	digest = digestOf(archive)
-	c.Access.Cache.Put(c.Access.accepting(c.address()+"@"+digest), archive)
+	// Load looks for the archive under this key.
+	c.Access.Cache.Put(c.Access.withAcceptedDigests(c.address()+"@"+digest), archive)
 	return entry.Version, digest, nil
 }
 
-// fromRepository downloads the archive of the pin.
-func (c RepositoryChart) fromRepository(ctx context.Context) ([]byte, error) {
-	entry, err := c.entry(ctx, c.pin.Revision)
+// downloadFromRepository downloads the archive of the pin.
+func (c RepositoryChart) downloadFromRepository(ctx context.Context) ([]byte, error) {
+	entry, err := c.findInIndex(ctx, c.pin.Revision)
 	if err != nil {
 		return nil, err
 	}
@@ -197,28 +211,30 @@ func (c RepositoryChart) fromRepository(ctx context.Context) ([]byte, error) {
 		return nil, fmt.Errorf("version %s was published again with different content: expected digest %s, got %s. Run terraform plan again",
 			entry.Version, c.pin.Digest, withAlgorithm(entry.Digest))
 	}
-	archive, err := c.archive(ctx, entry)
+
+	archive, err := c.downloadArchive(ctx, entry)
 	if err != nil {
 		return nil, err
 	}
+	// Some indexes state a wrong digest. With accept_chart_digests, the user can trust such an archive.
 	if digest := digestOf(archive); digest != c.pin.Digest && !slices.Contains(c.Access.AcceptedDigests, digest) {
-		return nil, c.Access.mismatch(c.pin.Digest, digest)
+		return nil, c.Access.digestMismatch(c.pin.Digest, digest)
 	}
 	return archive, nil
 }
 
-// mismatch returns the error for an archive whose digest is not that of the index. Its advice keeps the
+// digestMismatch returns the error for an archive whose digest is not that of the index. Its advice keeps the
 // digests that are accepted already.
-func (a Downloader) mismatch(expected, got string) error {
+func (a Downloader) digestMismatch(expected, got string) error {
 	accepted := strings.Join(append(slices.Clip(a.AcceptedDigests), got), `", "`)
 	return fmt.Errorf("the downloaded file does not match the index of the repository: expected digest %s, got %s. "+
 		"If you trust this file, set accept_chart_digests beside source:\n\n  accept_chart_digests = [\"%s\"]\n\n"+
 		"Otherwise, tell the owners of the repository", expected, got, accepted)
 }
 
-// accepting returns a cache key that includes the accepted digests. So an archive that one component
+// withAcceptedDigests returns a cache key that includes the accepted digests. So an archive that one component
 // accepts never reaches another one through a cache.
-func (a Downloader) accepting(key string) string {
+func (a Downloader) withAcceptedDigests(key string) string {
 	return strings.Join(append([]string{key}, a.AcceptedDigests...), " or ")
 }
 
@@ -229,8 +245,8 @@ func digestOf(content []byte) string {
 
 func withAlgorithm(digest string) string { return "sha256:" + strings.TrimPrefix(digest, "sha256:") }
 
-// archive downloads the archive of an entry of the index.
-func (c RepositoryChart) archive(ctx context.Context, entry *repo.ChartVersion) ([]byte, error) {
+// downloadArchive downloads the archive of an entry of the index.
+func (c RepositoryChart) downloadArchive(ctx context.Context, entry *repo.ChartVersion) ([]byte, error) {
 	at, err := c.urlOf(entry)
 	if err != nil {
 		return nil, err
@@ -261,19 +277,25 @@ func (c RepositoryChart) download(ctx context.Context, at string, file published
 	if strings.HasPrefix(at, ociScheme) {
 		return c.Access.layerAt(ctx, at, file.layers...)
 	}
+
+	// origin selects the registry block, whose credentials only go to the host of origin, unless it has
+	// pass_credentials.
 	access := c.Access.withHelmLogin(c.Repository)
 	origin := c.Repository
 	switch {
 	case sameHost(at, origin), IsBucketURL(at):
+		// The repository stays the origin. For a bucket, askBucket chooses the login.
 	case IsBucketURL(origin):
 		// Even with pass_credentials, the keys of a bucket are no password for a web server.
 		origin = at
 	case !access.For(origin).PassCredentials && access.For(at).URL != "":
+		// The index points to another host, which has its own registry block.
 		origin = at
 	}
 	return access.fetch(ctx, at+file.suffix, origin, file.limit)
 }
 
+// urlOf returns the absolute URL of a chart's archive. Like Helm, it uses the first URL of the entry.
 func (c RepositoryChart) urlOf(entry *repo.ChartVersion) (string, error) {
 	if len(entry.URLs) == 0 {
 		return "", errors.New("the index contains no URL for the chart")

@@ -44,7 +44,8 @@ type cloud struct {
 type bucketFile struct {
 	cloud               cloud
 	scheme, bucket, key string
-	block               Registry
+	// block is the provider's registry block for the file. It is the zero value if there is none.
+	block Registry
 }
 
 var bucketName = regexp.MustCompile(`^[A-Za-z0-9][\w.-]*$`)
@@ -56,7 +57,13 @@ func newBucketFile(ctx context.Context, address string, block Registry) (*bucket
 	if err != nil || !bucketName.MatchString(at.Host) || slices.Contains(strings.Split(at.Path, "/"), "..") {
 		return nil, errors.New(`the URL is not valid. Write it as s3://BUCKET/PATH or gs://BUCKET/PATH, without a port and without ".."`)
 	}
-	file := &bucketFile{scheme: at.Scheme + "://", bucket: at.Host, key: strings.TrimPrefix(at.Path, "/"), block: block}
+
+	file := &bucketFile{
+		scheme: at.Scheme + "://",
+		bucket: at.Host,
+		key:    strings.TrimPrefix(at.Path, "/"),
+		block:  block,
+	}
 	switch {
 	case file.key == "":
 		return nil, errors.New("the URL names no file. Add the path of the chart's archive, or use the URL as repository")
@@ -65,6 +72,8 @@ func newBucketFile(ctx context.Context, address string, block Registry) (*bucket
 	default:
 		file.cloud, err = amazonCloud(ctx)
 	}
+
+	// A certificate in the registry block wins over that of the cloud's settings.
 	if block.CACertificate == "" {
 		file.block.CACertificate = file.cloud.authorities
 	}
@@ -73,29 +82,36 @@ func newBucketFile(ctx context.Context, address string, block Registry) (*bucket
 
 // askBucket requests a file in a bucket. A GET without success is an error. The response to HEAD can have
 // any status, because it has no body that gives the reason.
-func (a Downloader) askBucket(ctx context.Context, method, address, origin string, headers http.Header) (*http.Response, error) {
+func (a Downloader) askBucket(
+	ctx context.Context, method, address, origin string, headers http.Header,
+) (*http.Response, error) {
+	// Within the bucket of a repository, the repository's registry block applies to all files, also outside its
+	// folder.
 	block := a.For(address)
 	inOrigin := sameHost(address, origin)
-	if own := a.For(origin); inOrigin && own.URL != "" {
-		block = own
+	if ofOrigin := a.For(origin); inOrigin && ofOrigin.URL != "" {
+		block = ofOrigin
 	}
 	file, err := newBucketFile(ctx, address, block)
 	if err != nil {
 		return nil, err
 	}
-	namedByUser := block.URL != "" || (inOrigin && !a.forStranger)
-	login := file.login(ctx, namedByUser)
+
+	// The user has named the bucket in a registry block, or in the address that has led to the file.
+	namedByUser := block.URL != "" || (inOrigin && !a.namedByThirdParty)
+	login := file.chooseLogin(ctx, namedByUser)
 	answer, err := file.ask(ctx, method, headers, login)
 	if err != nil {
 		return nil, err
 	}
 	if answer.isRefusal() && login.ofMachine {
-		// The role of a runner may have no permission for a public bucket.
+		// The role of a CI runner may have no permission for a public bucket, so try without a login.
 		public, err := file.ask(ctx, method, headers, bucketLogin{})
 		if err == nil && public.isSuccess() {
 			answer = public
 		}
 	}
+
 	if answer.isSuccess() || method == http.MethodHead {
 		return answer.Response, nil
 	}
@@ -103,16 +119,22 @@ func (a Downloader) askBucket(ctx context.Context, method, address, origin strin
 }
 
 // ask sends a request, and repeats it once if the server names another region.
-func (f *bucketFile) ask(ctx context.Context, method string, headers http.Header, login bucketLogin) (bucketAnswer, error) {
+func (f *bucketFile) ask(
+	ctx context.Context, method string, headers http.Header, login bucketLogin,
+) (bucketAnswer, error) {
 	answer, err := f.send(ctx, method, headers, login)
 	if err != nil || answer.region == "" || answer.region == f.cloud.region {
 		return answer, err
 	}
+
 	f.cloud.region = answer.region
 	return f.send(ctx, method, headers, login)
 }
 
-func (f *bucketFile) send(ctx context.Context, method string, headers http.Header, login bucketLogin) (bucketAnswer, error) {
+// send sends one request to the server of the current region. The answer can have any status.
+func (f *bucketFile) send(
+	ctx context.Context, method string, headers http.Header, login bucketLogin,
+) (bucketAnswer, error) {
 	address, err := f.webURL(ctx)
 	if err != nil {
 		return bucketAnswer{}, err
@@ -125,6 +147,7 @@ func (f *bucketFile) send(ctx context.Context, method string, headers http.Heade
 	for name, value := range f.block.Headers {
 		req.Header.Set(name, value)
 	}
+
 	transport, err := f.block.transport()
 	if err != nil {
 		return bucketAnswer{}, err
@@ -135,6 +158,7 @@ func (f *bucketFile) send(ctx context.Context, method string, headers http.Heade
 		// A redirect would take the session token to another host.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
+
 	resp, err := client.Do(login.authorize(req, f.cloud.region))
 	if err != nil {
 		return bucketAnswer{}, fmt.Errorf("asking %s: %w", req.URL.Host, withoutURL(err))
@@ -157,6 +181,7 @@ func endpointIn(setting, value, defaultScheme string) (*url.URL, error) {
 	if !strings.Contains(value, "://") {
 		value = defaultScheme + "://" + value
 	}
+
 	at, err := url.Parse(value)
 	hasServer := err == nil && isWebURL(value) && at.Host != ""
 	if !hasServer || at.User != nil || at.RawQuery != "" {

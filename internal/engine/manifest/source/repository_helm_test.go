@@ -18,7 +18,7 @@ import (
 func legacyChart(t *testing.T) (string, Registries) {
 	t.Helper()
 	_, address, known := openRegistry(t, nil)
-	repository, err := known.repository(address + "/charts/page")
+	repository, err := known.ociRepository(address + "/charts/page")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -35,20 +35,23 @@ type indexEntry struct {
 	Digest  string   `json:"digest"`
 }
 
-// entry returns the version of the chart that Helm would choose from the index. A run only reads an index
+// findInIndex returns the version of the chart that Helm would choose from the index. A run only reads an index
 // again if that lacks the version, which another resource may have published since.
-func (c RepositoryChart) entry(ctx context.Context, version string) (*repo.ChartVersion, error) {
+func (c RepositoryChart) findInIndex(ctx context.Context, version string) (*repo.ChartVersion, error) {
 	access := c.Access.withHelmLogin(c.Repository)
+	// Without shared indexes, an empty set makes each call ask the repository.
 	indexes := &cmp.Or(access.Indexes, new(Indexes)).read
-	// The server must accept the credentials of each component.
-	key := fmt.Sprintf("%q %#v %t", c.Repository, access.For(c.Repository), access.forStranger)
-	if known, ok := indexes.known(key); ok {
+
+	// The key includes the credentials, because the server must accept those of each component.
+	key := fmt.Sprintf("%q %#v %t", c.Repository, access.For(c.Repository), access.namedByThirdParty)
+	if known, ok := indexes.lookup(key); ok {
 		if chosen, err := known.choose(c.Name, version); err == nil {
 			return chosen, nil
 		}
 		indexes.forget(key, known)
 	}
-	current, err := indexes.get(ctx, key, func() (*index, error) { return access.index(ctx, c.Repository) })
+
+	current, err := indexes.get(ctx, key, func() (*index, error) { return access.readIndex(ctx, c.Repository) })
 	if err != nil {
 		return nil, err
 	}
@@ -62,41 +65,51 @@ func (x *index) choose(name, version string) (*repo.ChartVersion, error) {
 		charts := slices.Sorted(maps.Keys(x.Entries))
 		return nil, fmt.Errorf("the repository has no such chart; it has: %s", cmp.Or(phrase.Listed(charts), "none"))
 	}
+
 	var versions repo.ChartVersions
 	for _, entry := range entries {
 		if entry != nil && entry.Version != "" {
-			versions = append(versions, &repo.ChartVersion{Metadata: &chart.Metadata{Version: entry.Version}, URLs: entry.URLs, Digest: entry.Digest})
+			versions = append(versions, &repo.ChartVersion{
+				Metadata: &chart.Metadata{Version: entry.Version},
+				URLs:     entry.URLs,
+				Digest:   entry.Digest,
+			})
 		}
 	}
 	file := repo.IndexFile{Entries: map[string]repo.ChartVersions{name: versions}}
 	file.SortEntries()
+
 	have := make([]string, len(versions))
 	for i, known := range versions {
 		have[i] = known.Version
 	}
+	// An exact match comes first, because Helm would refuse a version that is not also a valid range.
 	if at := slices.Index(have, version); at >= 0 {
 		return versions[at], nil
 	}
 	if chosen, err := file.Get(name, version); err == nil {
 		return chosen, nil
 	}
+
 	if isExact(version) {
-		return nil, fmt.Errorf("the repository does not have this version; it has: %s", cmp.Or(phrase.Listed(have), "none"))
+		return nil, fmt.Errorf("the repository does not have this version; it has: %s",
+			cmp.Or(phrase.Listed(have), "none"))
 	}
 	return nil, noMatch(have, version)
 }
 
-// index reads the current index of a repository. Parsing a large one takes seconds and hundreds of
+// readIndex reads the current index of a repository. Parsing a large one takes seconds and hundreds of
 // megabytes, so the cache keeps the result for the next command.
-func (a Downloader) index(ctx context.Context, repository string) (*index, error) {
+func (a Downloader) readIndex(ctx context.Context, repository string) (*index, error) {
 	at, err := repo.ResolveReferenceURL(repository, "index.yaml")
 	if err != nil {
 		return nil, errors.New("the URL is not valid")
 	}
-	content, err := a.current(ctx, at, repository, maxIndex)
+	content, err := a.fetchCurrent(ctx, at, repository, maxIndex)
 	if err != nil {
 		return nil, fmt.Errorf("reading index.yaml: %w", err)
 	}
+
 	parsed := &index{}
 	key := "versions, URLs and digests of " + digestOf(content)
 	reduced, err := a.cached(key, func() ([]byte, error) { return reduceIndex(content) })

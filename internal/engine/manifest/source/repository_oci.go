@@ -20,23 +20,27 @@ const chartLayer = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
 // chartLayers also has the type that Helm pushed before version 3.7.
 var chartLayers = []string{chartLayer, helmregistry.LegacyChartLayerMediaType}
 
-// inRegistry finds the version among the tags of an OCI registry. The tag of a version has "_"
+// resolveInRegistry finds the version among the tags of an OCI registry. The tag of a version has "_"
 // instead of "+".
-func (c RepositoryChart) inRegistry(ctx context.Context) (version, digest string, err error) {
+func (c RepositoryChart) resolveInRegistry(ctx context.Context) (version, digest string, err error) {
+	// A digest needs no request. Without an exact version, it also serves as the version.
 	switch {
 	case c.Digest != "" && isExact(c.Version):
 		return c.Version, c.Digest, nil
 	case c.Digest != "":
 		return c.Digest, c.Digest, nil
 	}
-	repository, err := c.Access.repository(c.address())
+
+	repository, err := c.Access.ociRepository(c.address())
 	if err != nil {
 		return "", "", err
 	}
-	tag := strings.ReplaceAll(c.wanted(), "+", "_")
+
+	tag := strings.ReplaceAll(c.wantedVersion(), "+", "_")
+	// An installed version such as "1.2" looks like a range, but must not move to 1.2.1.
 	staysOnInstalled := c.Version == "" && c.Installed != ""
-	if !isExact(c.wanted()) && !staysOnInstalled {
-		if tag, err = newestTag(ctx, repository, c.wanted()); err != nil {
+	if !isExact(c.wantedVersion()) && !staysOnInstalled {
+		if tag, err = newestTag(ctx, repository, c.wantedVersion()); err != nil {
 			return "", "", err
 		}
 	}
@@ -44,8 +48,8 @@ func (c RepositoryChart) inRegistry(ctx context.Context) (version, digest string
 	return strings.ReplaceAll(tag, "_", "+"), digest, err
 }
 
-// fromRegistry pulls the chart from an OCI registry.
-func (c RepositoryChart) fromRegistry(ctx context.Context) ([]byte, error) {
+// pullFromRegistry pulls the chart from an OCI registry.
+func (c RepositoryChart) pullFromRegistry(ctx context.Context) ([]byte, error) {
 	archive, err := c.layerOf(ctx, chartLayers...)
 	if errors.Is(err, errNoLayer) {
 		return nil, errors.New("the artifact is not a Helm chart: no layer has the type " + chartLayer)
@@ -53,7 +57,7 @@ func (c RepositoryChart) fromRegistry(ctx context.Context) ([]byte, error) {
 	return archive, err
 }
 
-var errNoLayer = absent("the artifact has no layer of the expected type")
+var errNoLayer = absentError("the artifact has no layer of the expected type")
 
 // layerOf pulls the layer with one of the media types from an OCI registry.
 func (c RepositoryChart) layerOf(ctx context.Context, mediaTypes ...string) ([]byte, error) {
@@ -62,11 +66,12 @@ func (c RepositoryChart) layerOf(ctx context.Context, mediaTypes ...string) ([]b
 
 // layerAt pulls a layer of "oci://host/path:tag" or "oci://host/path@digest".
 func (a Downloader) layerAt(ctx context.Context, address string, mediaTypes ...string) ([]byte, error) {
+	// A version in an index can contain "+", for which its tag has "_".
 	at, err := registry.ParseReference(strings.ReplaceAll(strings.TrimPrefix(address, ociScheme), "+", "_"))
 	if err != nil {
 		return nil, fmt.Errorf("the URL is not a valid OCI reference: %w", err)
 	}
-	repository, err := a.repository(ociScheme + at.Registry + "/" + at.Repository)
+	repository, err := a.ociRepository(ociScheme + at.Registry + "/" + at.Repository)
 	if err != nil {
 		return nil, err
 	}
@@ -74,10 +79,12 @@ func (a Downloader) layerAt(ctx context.Context, address string, mediaTypes ...s
 	if err != nil {
 		return nil, err
 	}
+
+	// The media types are in the order of preference.
 	for _, mediaType := range mediaTypes {
 		hasType := func(of ocispec.Descriptor) bool { return of.MediaType == mediaType }
 		if i := slices.IndexFunc(manifest.Layers, hasType); i >= 0 {
-			return layer(ctx, repository, manifest.Layers[i])
+			return fetchLayer(ctx, repository, manifest.Layers[i])
 		}
 	}
 	return nil, errNoLayer

@@ -30,10 +30,14 @@ func retrying(next http.RoundTripper) http.RoundTripper {
 func isTemporary(resp *http.Response, err error) (bool, error) {
 	switch {
 	case errors.Is(err, io.EOF):
+		// The server has closed the connection without an answer.
 		return true, nil
 	case err == nil && (resp.StatusCode == http.StatusNotImplemented || pause(0, resp) > maxPause):
+		// Unlike other server errors, 501 is permanent. And a server that asks for a long pause would refuse an
+		// earlier attempt.
 		return false, nil
 	}
+	// This repeats timeouts, reset connections, and the statuses 408, 429 and 5xx.
 	return retry.DefaultPredicate(resp, err)
 }
 

@@ -15,7 +15,8 @@ type shared[V comparable] struct {
 	loading singleflight.Group
 }
 
-func (s *shared[V]) known(key string) (V, bool) {
+// lookup returns the remembered value for a key, without loading it.
+func (s *shared[V]) lookup(key string) (V, bool) {
 	stored, _ := s.values.Load(key)
 	value, ok := stored.(V)
 	return value, ok
@@ -24,12 +25,13 @@ func (s *shared[V]) known(key string) (V, bool) {
 // forget drops a value, unless a newer one has replaced it.
 func (s *shared[V]) forget(key string, value V) { s.values.CompareAndDelete(key, value) }
 
+// get returns the remembered value for a key, or else calls load. Errors are not remembered.
 func (s *shared[V]) get(ctx context.Context, key string, load func() (V, error)) (V, error) {
 	for {
 		isFirst := false
 		loaded, err, _ := s.loading.Do(key, func() (any, error) {
 			isFirst = true
-			if known, ok := s.known(key); ok {
+			if known, ok := s.lookup(key); ok {
 				return known, nil
 			}
 			value, err := load()
@@ -41,7 +43,8 @@ func (s *shared[V]) get(ctx context.Context, key string, load func() (V, error))
 		if err == nil {
 			return loaded.(V), nil
 		}
-		// The first one may have been interrupted, and this one not.
+
+		// The caller that ran load may have been interrupted, and this one not. Only then does this one try again.
 		if isFirst || ctx.Err() != nil || !errors.Is(err, context.Canceled) {
 			var none V
 			return none, err

@@ -28,9 +28,9 @@ type Verify struct {
 	Keyring string
 }
 
-// mayBeUnsigned returns an error if a registry requires signatures, but the source has no keys.
+// checkSignaturePolicy returns an error if a registry requires signatures, but the source has no keys.
 // Terraform ignores misspelt attributes of a source, and would silently omit the check.
-func (a Downloader) mayBeUnsigned(address string, verify Verify) error {
+func (a Downloader) checkSignaturePolicy(address string, verify Verify) error {
 	if verify != (Verify{}) || !a.For(address).RequireSignature {
 		return nil
 	}
@@ -72,6 +72,7 @@ func cosignKeys(text string) ([]crypto.PublicKey, error) {
 		if err != nil {
 			return nil, errors.New("the value contains a public key that cannot be read")
 		}
+
 		switch key.(type) {
 		case *ecdsa.PublicKey, *rsa.PublicKey, ed25519.PublicKey:
 			keys = append(keys, key)
@@ -79,6 +80,7 @@ func cosignKeys(text string) ([]crypto.PublicKey, error) {
 			return nil, fmt.Errorf("keys of type %T are not supported. cosign signs with ECDSA, RSA and Ed25519", key)
 		}
 	}
+
 	if len(keys) == 0 {
 		return nil, errors.New("the value contains no PEM-encoded public key, such as cosign.pub")
 	}
@@ -92,12 +94,14 @@ func hasSigned(key crypto.PublicKey, text, signature []byte) bool {
 		hasher := hash.New()
 		hasher.Write(text)
 		sum := hasher.Sum(nil)
+
 		switch key := key.(type) {
 		case *ecdsa.PublicKey:
 			return ecdsa.VerifyASN1(key, sum, signature)
 		case *rsa.PublicKey:
 			return rsa.VerifyPKCS1v15(key, hash, sum, signature) == nil
 		case ed25519.PublicKey:
+			// Ed25519 signs the text itself, and its variant Ed25519ph the SHA-512 of the text.
 			return ed25519.Verify(key, text, signature) ||
 				(hash == crypto.SHA512 &&
 					ed25519.VerifyWithOptions(key, sum, signature, &ed25519.Options{Hash: hash}) == nil)

@@ -35,8 +35,8 @@ func tooMany(what string, limit int) error {
 	return fmt.Errorf("%s has more than %d files. Move files that are not manifests to another directory", what, limit)
 }
 
-// limited returns a folder as a file system that does not open files above the limit.
-func limited(root memfs.Node) *memfs.FS {
+// withSizeLimit returns a folder as a file system that does not open files above the limit.
+func withSizeLimit(root memfs.Node) *memfs.FS {
 	return &memfs.FS{
 		Root: root,
 		Admit: func(name string, size int64) error {
@@ -49,7 +49,7 @@ func limited(root memfs.Node) *memfs.FS {
 }
 
 // treeOf returns the file system of a source with the given files.
-func treeOf(files map[string]memfs.Node) *memfs.FS { return limited(memfs.Tree(files)) }
+func treeOf(files map[string]memfs.Node) *memfs.FS { return withSizeLimit(memfs.Tree(files)) }
 
 // newTree returns the file system of a source with the given contents.
 func newTree(contents map[string][]byte) *memfs.FS { return treeOf(memfs.Files(contents)) }

@@ -28,21 +28,26 @@ const (
 		`For git, put an access token into password instead of token, usually with username = "git"`
 )
 
-// failure returns the error for a response without success. If the server asks for a login, the error says
+// explainFailure returns the error for a response without success. If the server asks for a login, the error says
 // what the request had. advice says how to configure a login.
-func (r Registry) failure(resp *http.Response, advice string) error {
+func (r Registry) explainFailure(resp *http.Response, advice string) error {
 	status := statusError(resp.StatusCode)
 	sent := resp.Request.Header.Get("Authorization")
+
 	switch {
-	case refusalIn(resp, nil) == 0:
+	case loginRefusalIn(resp, nil) == 0:
+		// The status is neither 401 nor 403, so the login is not the problem.
 		return status
 	case sent != "":
 		return status.refused(strings.HasPrefix(sent, "Bearer "))
 	case r.hasLogin():
+		// The registry block has a login, but the request did not. So a redirect or an index has led to another
+		// host.
 		return fmt.Errorf("%w. The request went to another server, %s, which did not get the credentials. "+
-			"If the index of a chart repository refers to that server, set pass_credentials = true", status, resp.Request.URL.Host)
+			"If the index of a chart repository refers to that server, set pass_credentials = true",
+			status, resp.Request.URL.Host)
 	}
-	return fmt.Errorf("%w. %s. %s", status, r.withoutLogin(), advice)
+	return fmt.Errorf("%w. %s. %s", status, r.whyNoLogin(), advice)
 }
 
 // refused returns the error for credentials that the server does not accept.
@@ -54,8 +59,8 @@ func (e statusError) refused(bearer bool) error {
 	return fmt.Errorf("%w. It refused the credentials. Check that they are valid, and have access to this URL", e)
 }
 
-// withoutLogin says why the provider has no login for a request.
-func (r Registry) withoutLogin() string {
+// whyNoLogin says why the provider has no login for a request.
+func (r Registry) whyNoLogin() string {
 	switch {
 	case r.URL == "":
 		return "No registry block matches: its url must be this URL, or a prefix that ends at a slash"

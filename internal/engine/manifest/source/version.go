@@ -26,22 +26,26 @@ func newest(names []string, constraint string) (string, error) {
 	if err != nil {
 		return "", noMatch(names, constraint)
 	}
+
 	best := ""
 	highest := (*semver.Version)(nil)
 	for _, name := range names {
-		// A "+" cannot stand in a tag of an OCI registry.
+		// A tag of an OCI registry cannot contain "+", and has "_" instead.
 		version, err := semver.NewVersion(strings.ReplaceAll(name, "_", "+"))
 		if err != nil || !allowed.Check(version) {
 			continue
 		}
+
 		isHigher := highest == nil || version.GreaterThan(highest)
-		// Beside 1.1.0, the tag 1.1 usually moves from release to release.
+		// The tags 1.1 and 1.1.0 are the same version. But 1.1 usually moves from release to release, so prefer
+		// 1.1.0.
 		isMoreExact := !isHigher && version.Equal(highest) && isExact(name) && !isExact(best)
 		if isHigher || isMoreExact {
 			best = name
 			highest = version
 		}
 	}
+
 	if highest == nil {
 		return "", noMatch(names, constraint)
 	}
@@ -53,7 +57,8 @@ func noMatch(names []string, constraint string) error {
 	if _, err := semver.NewConstraint(constraint); err != nil {
 		return fmt.Errorf("%q is neither a version nor a range of versions", constraint)
 	}
-	return fmt.Errorf("no version matches the range %q. Existing versions: %s", constraint, cmp.Or(phrase.Listed(names), "none"))
+	return fmt.Errorf("no version matches the range %q. Existing versions: %s",
+		constraint, cmp.Or(phrase.Listed(names), "none"))
 }
 
 // buildNumber matches tags such as 4815162 and 20260101-rc: builds, dates and short commits.

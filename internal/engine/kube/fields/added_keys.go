@@ -53,7 +53,8 @@ func withKeys(applied, live any, inItem bool) any {
 
 // intactItems returns the live indexes of the applied items that still have all their values.
 func intactItems(applied, live []any) map[int]int {
-	if len(live) < len(applied) || !contains(live[:len(applied)], applied) {
+	allInPlace := len(live) >= len(applied) && contains(live[:len(applied)], applied)
+	if !allInPlace {
 		pairs := matchItems(applied, live, live)
 		maps.DeleteFunc(pairs, func(i, j int) bool { return !contains(live[j], applied[i]) })
 		return pairs
@@ -110,9 +111,10 @@ func (k AddedKeys) AddTo(manifest any) any {
 		with, _ := k.with.(map[string]any)
 		all := maps.Clone(asked)
 		for key, value := range with {
+			addedByOthers := without[key] == nil && value != nil
 			if asked[key] != nil {
 				all[key] = AddedKeys{without[key], value, k.ignored}.AddTo(asked[key])
-			} else if without[key] == nil && value != nil && !k.isRemovedBy(asked, key) {
+			} else if addedByOthers && !k.isRemovedBy(asked, key) {
 				all[key] = runtime.DeepCopyJSONValue(value)
 			}
 		}
@@ -138,5 +140,6 @@ func (k AddedKeys) isRemovedBy(manifest map[string]any, key string) bool {
 	applied, _ := k.without.(map[string]any)
 	_, had := applied[key]
 	value, has := manifest[key]
-	return has && value == nil && !had && !k.ignored
+	isNewNull := has && value == nil && !had
+	return isNewNull && !k.ignored
 }

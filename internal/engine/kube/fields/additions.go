@@ -26,7 +26,9 @@ func additions(applied, live any, unordered bool) (any, bool) {
 		rest := slices.Clone(has)
 		for _, entry := range asked {
 			i := slices.IndexFunc(rest, func(other any) bool { return covers(other, entry) })
-			if i < 0 || i > 0 && !unordered {
+			missing := i < 0
+			preceded := i > 0 && !unordered
+			if missing || preceded {
 				return nil, false
 			}
 			rest = slices.Delete(rest, i, i+1)
@@ -45,7 +47,8 @@ func addedKeys(applied, live map[string]any) (any, bool) {
 		if value == nil {
 			continue
 		}
-		more, ok := additions(value, live[key], key == "matchExpressions")
+		unordered := key == "matchExpressions"
+		more, ok := additions(value, live[key], unordered)
 		if !ok {
 			return nil, false
 		}
@@ -103,7 +106,8 @@ func covers(live, applied any) bool {
 		has, _ := live.([]any)
 		return slices.EqualFunc(has, asked, covers)
 	}
-	return live == applied || live == nil && applied == ""
+	omitted := live == nil && applied == ""
+	return live == applied || omitted
 }
 
 // Extend returns a list or map of a manifest with the result of [Additions]. The manifest wins where both
@@ -123,9 +127,10 @@ func Extend(asked, added any) any {
 		}
 	case []any:
 		if own, ok := asked.([]any); ok {
-			return slices.Concat(own, slices.DeleteFunc(slices.Clone(more), func(entry any) bool {
+			isInManifest := func(entry any) bool {
 				return slices.ContainsFunc(own, func(other any) bool { return covers(entry, other) })
-			}))
+			}
+			return slices.Concat(own, slices.DeleteFunc(slices.Clone(more), isInManifest))
 		}
 	}
 	return asked

@@ -19,7 +19,8 @@ func ForeignKeysOf(manifest map[string]any, all []Addition) ForeignKeys {
 		if addition.Contested {
 			applied = nil
 		}
-		if asked, _ := At(manifest, addition.Path); !addition.Keys.ignored {
+		asked, _ := At(manifest, addition.Path)
+		if !addition.Keys.ignored {
 			found.collect(addition.Path, addition.Keys, applied, asked)
 		}
 	}
@@ -37,7 +38,8 @@ func (f ForeignKeys) collect(at fieldpath.Path, k AddedKeys, applied, manifest a
 	before, _ := applied.(map[string]any)
 	asked, stays := manifest.(map[string]any)
 	for key, value := range with {
-		switch path := append(at.Copy(), fieldpath.PathElement{FieldName: &key}); {
+		path := append(at.Copy(), fieldpath.PathElement{FieldName: &key})
+		switch {
 		case value == nil:
 		case without[key] != nil, asked[key] != nil:
 			f.collect(path, AddedKeys{without: without[key], with: value}, before[key], asked[key])
@@ -67,7 +69,8 @@ func (f ForeignKeys) collectItems(at fieldpath.Path, k AddedKeys, applied any, i
 		// Without a name, an item with another value looks like a new one.
 		mayChange := !matched && nameOf(former) == "" && len(successors) < len(items)
 		if changes || mayChange {
-			f.collect(append(at.Copy(), fieldpath.PathElement{Index: &j}), AddedKeys{without: former, with: with[j]}, nil, item)
+			path := append(at.Copy(), fieldpath.PathElement{Index: &j})
+			f.collect(path, AddedKeys{without: former, with: with[j]}, nil, item)
 		}
 	}
 }

@@ -11,7 +11,8 @@ func contains(outer, inner any) bool {
 	case map[string]any:
 		whole, isMap := outer.(map[string]any)
 		for key, value := range part {
-			if dropped := whole[key] == nil && IsZero(value); !dropped && !contains(whole[key], value) {
+			dropped := whole[key] == nil && IsZero(value)
+			if !dropped && !contains(whole[key], value) {
 				return false
 			}
 		}
@@ -31,13 +32,18 @@ func contains(outer, inner any) bool {
 func matchItems(items, former, extended []any) map[int]int {
 	m := matching{pairs: map[int]int{}, items: len(items), taken: make([]bool, len(former))}
 	for i, item := range items {
-		if equal := m.candidates(i, func(_, j int) bool { return contains(item, former[j]) && contains(former[j], item) }); len(equal) > 0 {
-			m.pairs[i], m.taken[equal[0]] = equal[0], true
+		isEqual := func(_, j int) bool { return contains(item, former[j]) && contains(former[j], item) }
+		if equal := m.candidates(i, isEqual); len(equal) > 0 {
+			m.pairs[i] = equal[0]
+			m.taken[equal[0]] = true
 		}
 	}
-	m.pairUnique(func(i, j int) bool { return nameOf(items[i]) != "" && nameOf(items[i]) == nameOf(former[j]) })
-	m.pairUnique(func(i, j int) bool { return contains(extended[j], items[i]) })
-	m.pairUnique(func(i, j int) bool { return contains(items[i], former[j]) })
+	hasSameName := func(i, j int) bool { return nameOf(items[i]) != "" && nameOf(items[i]) == nameOf(former[j]) }
+	hasOnlyLostKeys := func(i, j int) bool { return contains(extended[j], items[i]) }
+	hasOnlyGainedKeys := func(i, j int) bool { return contains(items[i], former[j]) }
+	m.pairUnique(hasSameName)
+	m.pairUnique(hasOnlyLostKeys)
+	m.pairUnique(hasOnlyGainedKeys)
 	return m.pairs
 }
 
@@ -77,7 +83,8 @@ func (m matching) pairUnique(fits func(i, j int) bool) {
 		}
 		for j, by := range wantedBy {
 			if len(by) == 1 {
-				m.pairs[by[0]], m.taken[j] = j, true
+				m.pairs[by[0]] = j
+				m.taken[j] = true
 			}
 		}
 	}

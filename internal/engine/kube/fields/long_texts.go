@@ -71,7 +71,8 @@ func (s TextSources) PasswordsIn(stateJSON map[string]string) map[string]string 
 	for id, whole := range s.Objects {
 		for pointer, elision := range elidedTexts(stateJSON[id]) {
 			text := textAt(whole, pointer, elision)
-			switch key, line := redact.FirstPassword(text); {
+			key, line := redact.FirstPassword(text)
+			switch {
 			case line == 0: // The text has no password.
 			case key == "", // The password has no key, as in a URL.
 				s.IsSecret(text): // The text has a known secret, and what looks like a key can be a part of it.
@@ -101,7 +102,8 @@ func elidedTexts(stateJSON string) map[string]string {
 		return nil
 	}
 	content, _ := object.DecodeCanonical(stateJSON) // The provider has encoded the text itself.
-	if kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind(); kind == crd.Kind || kind == object.SecretKind {
+	kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind()
+	if kind == crd.Kind || kind == object.SecretKind {
 		return nil
 	}
 	elisions := map[string]string{}
@@ -117,7 +119,10 @@ func elidedTexts(stateJSON string) map[string]string {
 func textAt(whole *unstructured.Unstructured, pointer, elision string) string {
 	value, _ := jsonvalue.ValueAt(whole.Object, pointer)
 	text, _ := value.(string)
-	if len(text) > longestText || Elide(text) != elision || IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
+	if len(text) > longestText || Elide(text) != elision {
+		return ""
+	}
+	if IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
 		return ""
 	}
 	return text
@@ -128,5 +133,6 @@ func isBinary(text string) bool {
 	const shortestLine = 60
 	first, _, _ := strings.Cut(text, "\n")
 	_, err := base64.StdEncoding.DecodeString(text)
-	return err == nil && len(first) >= shortestLine || !utf8.ValidString(text) || object.Deceives(text)
+	isBase64 := err == nil && len(first) >= shortestLine
+	return isBase64 || !utf8.ValidString(text) || object.Deceives(text)
 }

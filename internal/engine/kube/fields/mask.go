@@ -93,7 +93,8 @@ func PointersToMask(obj *unstructured.Unstructured, secrets map[string]bool) []s
 	all = slices.Compact(all)
 	return slices.DeleteFunc(slices.Clone(all), func(pointer string) bool {
 		_, exists := jsonvalue.ValueAt(obj.Object, pointer)
-		return !exists || slices.ContainsFunc(all, func(outer string) bool { return strings.HasPrefix(pointer, outer+"/") })
+		isAbove := func(outer string) bool { return strings.HasPrefix(pointer, outer+"/") }
+		return !exists || slices.ContainsFunc(all, isAbove)
 	})
 }
 
@@ -126,7 +127,7 @@ func elideSchemas(content map[string]any) {
 // long, or would steer the terminal. Terraform prints texts of several lines as they are.
 func needsElision(value any) bool {
 	text, _ := value.(string)
-	return len(text) > elisionLimit || strings.Contains(text, "\n") && object.Deceives(text)
+	return len(text) > elisionLimit || (strings.Contains(text, "\n") && object.Deceives(text))
 }
 
 // elideStrings elides the texts that a function chooses.

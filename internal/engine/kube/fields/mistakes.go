@@ -39,7 +39,8 @@ func MistakesIn(manifest map[string]any, like *typed.TypedValue) Mistakes {
 
 func (m *Mistakes) visit(types *schema.Schema, ref schema.TypeRef, value any, at Mistake) {
 	if ref.NamedType != nil && *ref.NamedType == quantityType {
-		if _, err := resource.ParseQuantity(strings.TrimSpace(object.LeafText(value))); err != nil && value != nil {
+		_, err := resource.ParseQuantity(strings.TrimSpace(object.LeafText(value)))
+		if err != nil && value != nil {
 			m.Quantities = append(m.Quantities, at)
 		}
 		return
@@ -47,7 +48,8 @@ func (m *Mistakes) visit(types *schema.Schema, ref schema.TypeRef, value any, at
 	atom, _ := types.Resolve(ref)
 	if items, isList := value.([]any); isList && atom.List != nil {
 		for i, item := range items {
-			m.visit(types, atom.List.ElementType, item, Mistake{Path: fmt.Sprintf("%s[%d]", at.Path, i), Pointer: fmt.Sprintf("%s/%d", at.Pointer, i)})
+			inner := Mistake{Path: fmt.Sprintf("%s[%d]", at.Path, i), Pointer: fmt.Sprintf("%s/%d", at.Pointer, i)}
+			m.visit(types, atom.List.ElementType, item, inner)
 		}
 	}
 	entries, isMap := value.(map[string]any)
@@ -56,7 +58,8 @@ func (m *Mistakes) visit(types *schema.Schema, ref schema.TypeRef, value any, at
 	}
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		inner := Mistake{Path: at.Path + "." + name, Pointer: at.Pointer + "/" + jsonvalue.Escape(name)}
-		switch field, declared := atom.Map.FindField(name); {
+		field, declared := atom.Map.FindField(name)
+		switch {
 		case declared:
 			m.visit(types, field.Type, entries[name], inner)
 		case atom.Map.ElementType != schema.TypeRef{}:

@@ -48,7 +48,8 @@ func indexOf(list []any, element fieldpath.PathElement) int {
 		}
 	}
 	for i, item := range list {
-		if element.Index != nil && *element.Index == i || isItem(item, element) {
+		hasIndex := element.Index != nil && *element.Index == i
+		if hasIndex || isItem(item, element) {
 			return i
 		}
 	}
@@ -56,7 +57,10 @@ func indexOf(list []any, element fieldpath.PathElement) int {
 }
 
 func isItem(item any, element fieldpath.PathElement) bool {
-	return element.Value != nil && value.Equals(*element.Value, value.NewValueInterface(diff.Reveal(item))) || element.Key != nil && hasKey(item, *element.Key)
+	if element.Value != nil && value.Equals(*element.Value, value.NewValueInterface(diff.Reveal(item))) {
+		return true
+	}
+	return element.Key != nil && hasKey(item, *element.Key)
 }
 
 // IsAmbiguous reports whether a path leads through a list that has several items with its key.
@@ -64,7 +68,9 @@ func IsAmbiguous(content any, path fieldpath.Path) bool {
 	for i, element := range path {
 		found, _ := At(content, path[:i])
 		list, _ := found.([]any)
-		if at := indexOf(list, element); at >= 0 && slices.ContainsFunc(list[at+1:], func(item any) bool { return isItem(item, element) }) {
+		first := indexOf(list, element)
+		matches := func(item any) bool { return isItem(item, element) }
+		if first >= 0 && slices.ContainsFunc(list[first+1:], matches) {
 			return true
 		}
 	}
@@ -117,7 +123,8 @@ func hasKey(item any, key value.FieldList) bool {
 		return false
 	}
 	for _, part := range key {
-		if has, found := fields[part.Name]; found && !value.Equals(part.Value, value.NewValueInterface(diff.Reveal(has))) {
+		has, found := fields[part.Name]
+		if found && !value.Equals(part.Value, value.NewValueInterface(diff.Reveal(has))) {
 			return false
 		}
 	}
@@ -126,5 +133,6 @@ func hasKey(item any, key value.FieldList) bool {
 
 func hasWholeKey(item any, key value.FieldList) bool {
 	fields, _ := item.(map[string]any)
-	return hasKey(item, key) && !slices.ContainsFunc(key, func(part value.Field) bool { return fields[part.Name] == nil })
+	isMissing := func(part value.Field) bool { return fields[part.Name] == nil }
+	return hasKey(item, key) && !slices.ContainsFunc(key, isMissing)
 }

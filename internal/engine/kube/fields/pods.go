@@ -12,7 +12,9 @@ func DescribesPods(content map[string]any, path fieldpath.Path) bool {
 	for i, element := range path {
 		value, _ := At(content, path[:i+1])
 		inside, _ := value.(map[string]any)
-		if inside["containers"] != nil || element.FieldName != nil && nameHas(*element.FieldName, "template") {
+		isPodSpec := inside["containers"] != nil
+		isTemplate := element.FieldName != nil && nameHas(*element.FieldName, "template")
+		if isPodSpec || isTemplate {
 			return true
 		}
 	}

@@ -9,7 +9,8 @@ import (
 // write an object back.
 func IsZero(value any) bool {
 	items, isList := value.([]any)
-	return isList && len(items) == 0 || value == false || value == ""
+	isEmptyList := isList && len(items) == 0
+	return isEmptyList || value == false || value == ""
 }
 
 // IsBlank reports whether a value is null or 0, [IsZero] holds for it, or it is a map of such values. A map that
@@ -17,7 +18,8 @@ func IsZero(value any) bool {
 func IsBlank(value any, switches []string) bool {
 	content, isMap := value.(map[string]any)
 	for key, child := range content {
-		if child != nil && slices.Contains(switches, key) || !IsBlank(child, switches) {
+		isSwitch := child != nil && slices.Contains(switches, key)
+		if isSwitch || !IsBlank(child, switches) {
 			return false
 		}
 	}
@@ -27,7 +29,8 @@ func IsBlank(value any, switches []string) bool {
 // IsOmissible reports whether a controller may omit the value of a key in a map with a name. An empty label
 // is a label like any other.
 func IsOmissible(mapName string, value any) bool {
-	return IsZero(value) && (value != "" || !nameHas(mapName, "labels", "annotations", "selector"))
+	isEmptyLabel := value == "" && nameHas(mapName, "labels", "annotations", "selector")
+	return IsZero(value) && !isEmptyLabel
 }
 
 // WithoutOmitted returns the applied value of a field without the omissible keys that the maps of the live value

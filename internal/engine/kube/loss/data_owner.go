@@ -103,9 +103,12 @@ func PVCPrefixes(set string, content map[string]any) []string {
 func (h *DataOwner) FindPVCs(prefixes []string, pvcs []metav1.PartialObjectMetadata) {
 	for i := range pvcs {
 		pvc := &pvcs[i]
-		ownedByPod := slices.ContainsFunc(pvc.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == object.PodKind.Kind })
+		ownedByPod := slices.ContainsFunc(pvc.OwnerReferences, func(ref metav1.OwnerReference) bool {
+			return ref.Kind == object.PodKind.Kind
+		})
 		for _, prefix := range prefixes {
-			if ordinal, ok := ordinalIn(pvc.Name, prefix); ok && pvc.DeletionTimestamp == nil && !ownedByPod {
+			ordinal, fromTemplate := ordinalIn(pvc.Name, prefix)
+			if fromTemplate && pvc.DeletionTimestamp == nil && !ownedByPod {
 				h.PVCs = append(h.PVCs, PVC{Name: pvc.Name, UID: pvc.UID, Ordinal: ordinal, Owned: h.owns(pvc), Annotations: pvc.Annotations})
 			}
 		}
@@ -147,8 +150,9 @@ func (h *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
 func (h *DataOwner) AssumePods(live *unstructured.Unstructured) {
 	first, end := h.Rules.ordinals()
 	pods, _, _ := unstructured.NestedInt64(live.Object, "status", "replicas")
+	hasTooManyPods := pods > int64(end-first)
 	for i, pvc := range h.PVCs {
-		h.PVCs[i].Surplus = !h.Rules.hasReplica(pvc.Ordinal) && pods > int64(end-first)
+		h.PVCs[i].Surplus = !h.Rules.hasReplica(pvc.Ordinal) && hasTooManyPods
 	}
 }
 
@@ -158,7 +162,8 @@ func (h *DataOwner) owns(dependent metav1.Object) bool {
 		if h.UID != "" {
 			return ref.UID == h.UID
 		}
-		return ref.Name == h.ID.Name && schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind() == h.ID.GroupKind()
+		kind := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()
+		return ref.Name == h.ID.Name && kind == h.ID.GroupKind()
 	})
 }
 
@@ -175,8 +180,8 @@ func (h *DataOwner) selectPVCs(chosen func(PVC) bool) []Data {
 		if !chosen(pvc) {
 			continue
 		}
-		data := Data{ID: object.ID{Kind: object.PVCKind.Kind, Namespace: cmp.Or(pvc.Namespace, h.ID.Namespace), Name: pvc.Name}, UID: pvc.UID}
-		data.Policy = pvc.Policy
+		id := object.ID{Kind: object.PVCKind.Kind, Namespace: cmp.Or(pvc.Namespace, h.ID.Namespace), Name: pvc.Name}
+		data := Data{ID: id, UID: pvc.UID, Policy: pvc.Policy}
 		if h.OwnsPVCs() {
 			data.Owner = h.ID
 		}

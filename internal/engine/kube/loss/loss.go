@@ -73,8 +73,9 @@ func Of(live DataOwner, after Rules) []Data {
 		})
 	case kind == object.StatefulSetKind && after.DeletesSurplusPVCs():
 		return live.selectPVCs(func(pvc PVC) bool {
-			doomed := live.Rules.DeletesSurplusPVCs() && !live.Rules.hasReplica(pvc.Ordinal)
-			return live.runs(pvc) && !doomed && !after.hasReplica(pvc.Ordinal)
+			alreadyDoomed := live.Rules.DeletesSurplusPVCs() && !live.Rules.hasReplica(pvc.Ordinal)
+			losesPod := live.runs(pvc) && !after.hasReplica(pvc.Ordinal)
+			return losesPod && !alreadyDoomed
 		})
 	case IsCustom(kind) && deletes:
 		return live.AllPVCs()

@@ -52,7 +52,8 @@ func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 	}
 	prefixes := PVCPrefixes(id.Name, content)
 	for _, prefix := range prefixes {
-		add(prefix+"*", "", "/spec/volumeClaimTemplates/metadata/name", isOnlyRead(pod, strings.TrimSuffix(prefix, "-"+id.Name+"-")))
+		volume := strings.TrimSuffix(prefix, "-"+id.Name+"-")
+		add(prefix+"*", "", "/spec/volumeClaimTemplates/metadata/name", isOnlyRead(pod, volume))
 	}
 	jsonvalue.EachMap(jsonvalue.At(pod, "volumes"), func(volume map[string]any) {
 		name, _ := volume["name"].(string)
@@ -97,13 +98,13 @@ func (m Mount) IsTemplate() bool { return strings.HasSuffix(m.PVC.Name, "*") }
 func (m Mount) Covers(pvc object.ID) bool {
 	first, _ := m.rules.ordinals()
 	ordinal, ok := m.ordinalOf(pvc)
-	return m.PVC == pvc || ok && ordinal >= first
+	return m.PVC == pvc || (ok && ordinal >= first)
 }
 
 // Uses is like [Mount.Covers], without the PVCs of replicas that a StatefulSet no longer has.
 func (m Mount) Uses(pvc object.ID) bool {
 	ordinal, ok := m.ordinalOf(pvc)
-	return m.PVC == pvc || ok && m.rules.hasReplica(ordinal)
+	return m.PVC == pvc || (ok && m.rules.hasReplica(ordinal))
 }
 
 func (m Mount) ordinalOf(pvc object.ID) (int, bool) {

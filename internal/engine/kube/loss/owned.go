@@ -36,7 +36,8 @@ func (h *DataOwner) isAncestorOf(dependent *metav1.PartialObjectMetadata, read O
 		return true, nil
 	}
 	for _, ref := range dependent.OwnerReferences {
-		if seen[ref.UID] || schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind() == object.PodKind {
+		isPod := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind() == object.PodKind
+		if seen[ref.UID] || isPod {
 			continue
 		}
 		seen[ref.UID] = true

@@ -56,7 +56,7 @@ func managesSpecField(live *unstructured.Unstructured, manager, field string) bo
 			return false
 		}
 		managed := fieldpath.NewSet()
-		if managed.FromJSON(entry.FieldsV1.GetRawReader()) != nil {
+		if err := managed.FromJSON(entry.FieldsV1.GetRawReader()); err != nil {
 			return false
 		}
 		spec := managed.WithPrefix(fieldpath.FieldNameElement("spec"))

@@ -38,7 +38,8 @@ func ScaleTarget(id ID, content map[string]any) ID {
 		return value
 	}
 	usual := autoscalers[id.GroupKind()]
-	kind := schema.FromAPIVersionAndKind(cmp.Or(text("apiVersion"), usual.apiVersion), cmp.Or(text("kind"), usual.kind))
+	apiVersion := cmp.Or(text("apiVersion"), usual.apiVersion)
+	kind := schema.FromAPIVersionAndKind(apiVersion, cmp.Or(text("kind"), usual.kind))
 	return ID{Group: kind.Group, Kind: kind.Kind, Namespace: id.Namespace, Name: text("name")}
 }
 

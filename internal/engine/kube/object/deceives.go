@@ -9,6 +9,9 @@ import (
 // missing, or in another order.
 func Deceives(text string) bool {
 	return strings.ContainsFunc(strings.ReplaceAll(text, "\r\n", "\n"), func(r rune) bool {
-		return r != '\n' && r != '\t' && unicode.IsControl(r) || r >= '\u202a' && r <= '\u202e' || r >= '\u2066' && r <= '\u2069'
+		isControl := r != '\n' && r != '\t' && unicode.IsControl(r)
+		isBidiOverride := r >= '\u202a' && r <= '\u202e'
+		isBidiIsolate := r >= '\u2066' && r <= '\u2069'
+		return isControl || isBidiOverride || isBidiIsolate
 	})
 }

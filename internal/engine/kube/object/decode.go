@@ -73,7 +73,8 @@ func listItems(where Origin, items []any) ([]Manifest, error) {
 	for i, item := range items {
 		content, ok := item.(map[string]any)
 		if !ok {
-			problems = append(problems, &Error{Origin: where, Err: fmt.Errorf("item %d of the list is not a Kubernetes object", i+1)})
+			err := fmt.Errorf("item %d of the list is not a Kubernetes object", i+1)
+			problems = append(problems, &Error{Origin: where, Err: err})
 			continue
 		}
 		found, err := FromMap(where, content)
@@ -145,7 +146,8 @@ func malformedMetadata(metadata map[string]any) error {
 // misspelt returns a hint if the document has a key that looks like the missing one.
 func misspelt(content map[string]any, want string) string {
 	for _, key := range slices.Sorted(maps.Keys(content)) {
-		if key != want && len(key) > 2 && (strings.Contains(strings.ToLower(want), strings.ToLower(key)) || strings.EqualFold(key, want)) {
+		resembles := strings.Contains(strings.ToLower(want), strings.ToLower(key)) || strings.EqualFold(key, want)
+		if key != want && len(key) > 2 && resembles {
 			return fmt.Sprintf(" (found %q instead)", key)
 		}
 	}

@@ -44,5 +44,5 @@ func ControlsPods(kind schema.GroupKind) bool {
 
 // ComesWithNamespace reports whether Kubernetes creates an object in every namespace.
 func ComesWithNamespace(kind, name string) bool {
-	return kind == "ConfigMap" && name == "kube-root-ca.crt" || kind == "ServiceAccount" && name == "default"
+	return (kind == "ConfigMap" && name == "kube-root-ca.crt") || (kind == "ServiceAccount" && name == "default")
 }

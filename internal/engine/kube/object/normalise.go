@@ -64,7 +64,8 @@ func NormalisePatch(obj *unstructured.Unstructured) error {
 			return fmt.Errorf(`the patch sets the annotation %s to the string "null", which kustomize writes instead of null. To remove an annotation, use a source without kustomize`, key)
 		}
 	}
-	nulls := slices.DeleteFunc(jsonvalue.ExpandAll(obj.Object, []string{"/metadata/labels/*", "/metadata/annotations/*", "/stringData/*"}), func(pointer string) bool {
+	patterns := []string{"/metadata/labels/*", "/metadata/annotations/*", "/stringData/*"}
+	nulls := slices.DeleteFunc(jsonvalue.ExpandAll(obj.Object, patterns), func(pointer string) bool {
 		value, _ := jsonvalue.ValueAt(obj.Object, pointer)
 		return value != nil
 	})
@@ -139,7 +140,8 @@ func normaliseSecret(obj *unstructured.Unstructured) error {
 		if !ok {
 			continue
 		}
-		raw, err := base64.StdEncoding.DecodeString(strings.NewReplacer("\n", "", "\r", "", " ", "").Replace(text))
+		compact := strings.NewReplacer("\n", "", "\r", "", " ", "").Replace(text)
+		raw, err := base64.StdEncoding.DecodeString(compact)
 		if err != nil {
 			return fmt.Errorf("data: the value of %q is not base64", key)
 		}

@@ -39,12 +39,18 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 		content, _ = value.(map[string]any)
 	}
 	var template corev1.PodTemplateSpec
-	if content == nil || runtime.DefaultUnstructuredConverter.FromUnstructured(content, &template) != nil {
+	if content == nil {
+		return nil
+	}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, &template); err != nil {
 		return nil
 	}
 	pod := &corev1.Pod{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: PodKind.Kind}, Spec: template.Spec}
 	// A fixed name keeps the answers of the API server the same in every plan.
-	pod.Name, pod.Namespace, pod.Labels, pod.Annotations = obj.GetName(), obj.GetNamespace(), template.Labels, template.Annotations
+	pod.Name = obj.GetName()
+	pod.Namespace = obj.GetNamespace()
+	pod.Labels = template.Labels
+	pod.Annotations = template.Annotations
 	if kind != PodKind {
 		pod.Name += "-0" // Policies often make exceptions for names such as web-*.
 	}
@@ -60,7 +66,8 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 	pvcTemplates, _ := jsonvalue.ValueAt(obj.Object, "/spec/volumeClaimTemplates")
 	jsonvalue.EachMap(pvcTemplates, func(pvc map[string]any) {
 		name, _, _ := unstructured.NestedString(pvc, "metadata", "name")
-		pod.Spec.Volumes = append(slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == name }), corev1.Volume{
+		others := slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == name })
+		pod.Spec.Volumes = append(others, corev1.Volume{
 			Name: name,
 			VolumeSource: corev1.VolumeSource{
 				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: pvcNameOf(pod, name)},
@@ -108,7 +115,8 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 			}
 		}
 	}
-	r.add(ID{Kind: accountKind.Kind, Namespace: pod.Namespace, Name: cmp.Or(pod.Spec.ServiceAccountName, pod.Spec.DeprecatedServiceAccount)})
+	account := cmp.Or(pod.Spec.ServiceAccountName, pod.Spec.DeprecatedServiceAccount)
+	r.add(ID{Kind: accountKind.Kind, Namespace: pod.Namespace, Name: account})
 	r.add(ID{Group: "scheduling.k8s.io", Kind: "PriorityClass", Name: pod.Spec.PriorityClassName})
 	if class := pod.Spec.RuntimeClassName; class != nil {
 		r.add(ID{Group: "node.k8s.io", Kind: "RuntimeClass", Name: *class})

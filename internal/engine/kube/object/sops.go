@@ -29,5 +29,6 @@ func (e EncryptedFiles) In(secret *unstructured.Unstructured) []string {
 		return nil
 	}
 	data := strings.Join(SecretData(secret), "\n")
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(e)), func(name string) bool { return !strings.Contains(data, e[name]) })
+	names := slices.Sorted(maps.Keys(e))
+	return slices.DeleteFunc(names, func(name string) bool { return !strings.Contains(data, e[name]) })
 }

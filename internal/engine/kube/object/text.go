@@ -32,7 +32,8 @@ func withoutMark(text []byte) []byte {
 	}
 	encoding := unicode.UTF16(order, unicode.IgnoreBOM)
 	decoded, err := encoding.NewDecoder().Bytes(text[2:])
-	if again, _ := encoding.NewEncoder().Bytes(decoded); err != nil || !bytes.Equal(again, text[2:]) {
+	again, _ := encoding.NewEncoder().Bytes(decoded)
+	if err != nil || !bytes.Equal(again, text[2:]) {
 		return text
 	}
 	return decoded

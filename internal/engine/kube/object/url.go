@@ -101,6 +101,8 @@ func beforePath(rest string) string {
 // isToken reports whether a value looks random: long, with letters and digits, and without the
 // characters that separate words.
 func isToken(value string) bool {
-	return len(value) >= longValue && strings.ContainsAny(value, "0123456789") && !strings.ContainsAny(value, "./, ") &&
-		strings.ContainsFunc(value, func(r rune) bool { return r > '9' })
+	hasDigit := strings.ContainsAny(value, "0123456789")
+	hasSeparator := strings.ContainsAny(value, "./, ")
+	hasLetter := strings.ContainsFunc(value, func(r rune) bool { return r > '9' })
+	return len(value) >= longValue && hasDigit && hasLetter && !hasSeparator
 }

@@ -48,7 +48,8 @@ func decodeAsJSON(toJSON func([]byte) ([]byte, error), text []byte) (any, error)
 
 func containsNUL(text []byte) error {
 	if before, _, ok := bytes.Cut(text, []byte{0}); ok {
-		return fmt.Errorf("yaml: line %d: control characters are not allowed. Save the file as UTF-8", bytes.Count(before, []byte("\n"))+1)
+		line := bytes.Count(before, []byte("\n")) + 1
+		return fmt.Errorf("yaml: line %d: control characters are not allowed. Save the file as UTF-8", line)
 	}
 	return nil
 }
@@ -60,7 +61,8 @@ func longNumbers(text []byte) map[float64]string {
 	var found map[float64]string
 	start := 0
 	for i := 0; i <= len(text); i++ {
-		if i < len(text) && text[i] >= '0' && text[i] <= '9' {
+		isDigit := i < len(text) && text[i] >= '0' && text[i] <= '9'
+		if isDigit {
 			continue
 		}
 		if i-start >= digitsOfInt64 {

@@ -40,7 +40,9 @@ func HasOutdatedPods(live map[string]any) bool {
 		pods, _, _ := unstructured.NestedInt64(live, "status", field)
 		return pods
 	}
-	return count("updatedReplicas") < count("replicas") || count("updatedNumberScheduled") < count("currentNumberScheduled")
+	hasOutdatedReplicas := count("updatedReplicas") < count("replicas")
+	hasOutdatedDaemons := count("updatedNumberScheduled") < count("currentNumberScheduled")
+	return hasOutdatedReplicas || hasOutdatedDaemons
 }
 
 // OwnsPod reports whether a pod belongs to a workload. Without the workload's UID, it compares names. It always
@@ -51,7 +53,8 @@ func OwnsPod(workload ID, uid types.UID, pod metav1.Object) bool {
 	case owner == nil:
 		return uid != "" && pod.GetUID() == uid // A single Pod is its own workload.
 	case workload.Kind == "Deployment":
-		return owner.Kind == "ReplicaSet" && owner.Name == workload.Name+"-"+pod.GetLabels()[appsv1.DefaultDeploymentUniqueLabelKey]
+		templateHash := pod.GetLabels()[appsv1.DefaultDeploymentUniqueLabelKey]
+		return owner.Kind == "ReplicaSet" && owner.Name == workload.Name+"-"+templateHash
 	case uid != "":
 		return owner.UID == uid
 	}

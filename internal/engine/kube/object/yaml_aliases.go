@@ -15,7 +15,9 @@ import (
 // YAML. The YAML library counts values, but not what aliases expand to.
 func CheckAliases(text []byte) error {
 	// The parser also reads UTF-16, in which names look different.
-	if bytes.IndexByte(text, 0) < 0 && (!hasName(text, '&') || !hasName(text, '*')) {
+	mayBeUTF16 := bytes.IndexByte(text, 0) >= 0
+	mayHaveAliases := mayBeUTF16 || (hasName(text, '&') && hasName(text, '*'))
+	if !mayHaveAliases {
 		return nil
 	}
 	decoder := yaml.NewDecoder(bytes.NewReader(text))

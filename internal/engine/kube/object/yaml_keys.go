@@ -16,7 +16,7 @@ func uniqueToJSON(text []byte) ([]byte, error) {
 		return converted, nil
 	}
 	var document yaml.Node
-	if yaml.Unmarshal(text, &document) == nil {
+	if err := yaml.Unmarshal(text, &document); err == nil {
 		if err := checkKeys(&document); err != nil {
 			return nil, err
 		}
@@ -32,7 +32,9 @@ func checkKeys(node *yaml.Node) error {
 		for i := 0; i+1 < len(node.Content); i += 2 {
 			key := node.Content[i]
 			value := node.Content[i+1]
-			if before := first[key.Value]; before != nil && key.Tag != "!!merge" && !isSame(before, value) {
+			before := first[key.Value]
+			isRepeated := before != nil && key.Tag != "!!merge"
+			if isRepeated && !isSame(before, value) {
 				return fmt.Errorf("yaml: line %d: the key %q occurs twice, with different values: remove one of them", key.Line, key.Value)
 			}
 			first[key.Value] = value

@@ -12,7 +12,7 @@ import (
 // twice, or contains anything that JSON could change.
 func decodeSimple(text []byte) (any, bool) {
 	var parsed any
-	if yaml.UnmarshalStrict(text, &parsed) != nil {
+	if err := yaml.UnmarshalStrict(text, &parsed); err != nil {
 		return nil, false
 	}
 	return simpleValue(parsed, 0)

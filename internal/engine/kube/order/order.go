@@ -38,8 +38,12 @@ func (t Turn) Compare(other Turn) int {
 // that depend on nothing: these do not have to wait.
 func Turns(nodes []Node) map[object.ID]Turn {
 	earliest := earliestTurns(nodes)
+	hasNode := func(id object.ID) bool {
+		_, exists := earliest[id]
+		return exists
+	}
 	for _, node := range nodes {
-		if slices.ContainsFunc(node.DependsOn, func(id object.ID) bool { _, exists := earliest[id]; return exists }) {
+		if slices.ContainsFunc(node.DependsOn, hasNode) {
 			earliest[node.ID] = Turn{node.Rank, 1}
 		}
 	}
@@ -118,7 +122,8 @@ func Cycle(nodes []Node) []object.ID {
 				return cycle
 			}
 		}
-		path, done[id] = path[:len(path)-1], true
+		path = path[:len(path)-1]
+		done[id] = true
 		return nil
 	}
 	for _, node := range nodes {
@@ -140,7 +145,8 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 	// A cascade root is a Namespace, CRD or APIService. Other objects disappear when it is deleted.
 	var cascadeRoots []Node
 	for _, node := range nodes {
-		if kind := node.ID.GroupKind(); kind == object.NamespaceKind || kind == crd.Kind || kind == object.APIServiceKind {
+		kind := node.ID.GroupKind()
+		if kind == object.NamespaceKind || kind == crd.Kind || kind == object.APIServiceKind {
 			cascadeRoots = append(cascadeRoots, node)
 		}
 	}
@@ -154,7 +160,8 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 		}
 	}
 	for _, cascadeRoot := range cascadeRoots {
-		if cascadeRoot.Defines.Group != "" && cascadeRoot.Defines.Kind == "" {
+		definesUnknownKind := cascadeRoot.Defines.Group != "" && cascadeRoot.Defines.Kind == ""
+		if definesUnknownKind {
 			addPossibleInstances(needs, nodes, cascadeRoot)
 		}
 	}

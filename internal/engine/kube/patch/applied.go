@@ -18,9 +18,10 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 	if undo == nil || undo.UID != live.GetUID() {
 		return nil, nil
 	}
-	own, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+	ownEntries := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager != manager
-	})...)
+	})
+	own, err := cluster.FieldsOf(ownEntries...)
 	if err != nil {
 		return nil, err
 	}
@@ -30,7 +31,10 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 		if err != nil {
 			return nil, err
 		}
-		if _, exists := fields.At(live.Object, path); field.Removes && !exists || !field.Removes && fields.Reaches(own, path) {
+		_, exists := fields.At(live.Object, path)
+		stillRemoved := field.Removes && !exists
+		stillSet := !field.Removes && fields.Reaches(own, path)
+		if stillRemoved || stillSet {
 			paths = append(paths, path)
 		}
 	}

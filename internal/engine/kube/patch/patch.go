@@ -145,7 +145,8 @@ func keepOrder(merged, before map[string]any, path fieldpath.Path) {
 		ordered := make([]any, 0, len(items))
 		rest := slices.Clone(items)
 		for _, old := range former {
-			if at := slices.IndexFunc(rest, func(item any) bool { return identity(item) == identity(old) }); at >= 0 {
+			isOld := func(item any) bool { return identity(item) == identity(old) }
+			if at := slices.IndexFunc(rest, isOld); at >= 0 {
 				ordered = append(ordered, rest[at])
 				rest = slices.Delete(rest, at, at+1)
 			}
@@ -180,17 +181,23 @@ func FieldsOf(content map[string]any, leaves *fieldpath.Set, live map[string]any
 		}
 		asked, _ := fields.At(content, path)
 		entries, isMap := asked.(map[string]any)
+		isEmptyMap := isMap && len(entries) == 0
 		existing, _ := fields.At(live, path)
-		return !isMap || len(entries) > 0 || existing == nil
+		return !isEmptyMap || existing == nil
 	})
 }
 
 // isKey reports whether a field identifies its list item.
 func isKey(path fieldpath.Path) bool {
-	if len(path) < 2 || path[len(path)-2].Key == nil || path[len(path)-1].FieldName == nil {
+	if len(path) < 2 {
 		return false
 	}
-	return slices.ContainsFunc(*path[len(path)-2].Key, func(key value.Field) bool { return key.Name == *path[len(path)-1].FieldName })
+	item := path[len(path)-2]
+	field := path[len(path)-1]
+	if item.Key == nil || field.FieldName == nil {
+		return false
+	}
+	return slices.ContainsFunc(*item.Key, func(key value.Field) bool { return key.Name == *field.FieldName })
 }
 
 // Overlap returns the fields of a patch that others set, too. That includes the content of a removed map.

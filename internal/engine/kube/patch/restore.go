@@ -35,7 +35,8 @@ func capture(obj *unstructured.Unstructured, path fieldpath.Path) (field Field, 
 		if err != nil {
 			return field, err
 		}
-		if held := fields.Filter(all, func(other fieldpath.Path) bool { return fields.IsBelow(other, path) }); !held.Empty() {
+		held := fields.Filter(all, func(other fieldpath.Path) bool { return fields.IsBelow(other, path) })
+		if !held.Empty() {
 			field.Managers = append(field.Managers, cluster.WithFields(entry, held))
 		}
 	}
@@ -74,7 +75,12 @@ func restore(live *unstructured.Unstructured, manager string, undo *Undo) (_ *un
 			return nil, nil, err
 		}
 		_, exists := fields.At(live.Object, path)
-		if ours := fields.Reaches(managed, path) || field.Removes && !exists; !ours || exists && fields.Reaches(others, path) {
+		stillRemoved := field.Removes && !exists
+		mayBePatched := fields.Reaches(managed, path) || stillRemoved
+		if !mayBePatched {
+			continue
+		}
+		if exists && fields.Reaches(others, path) {
 			continue
 		}
 		if err := field.restoreIn(base.Object, path, others); err != nil {
@@ -115,7 +121,9 @@ func without(entries []metav1.ManagedFieldsEntry, manager string) []metav1.Manag
 func giveBack(entries []metav1.ManagedFieldsEntry, restored []Field) ([]metav1.ManagedFieldsEntry, error) {
 	for _, field := range restored {
 		for _, former := range field.Managers {
-			at := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool { return cluster.IsSameManager(entry, former) })
+			at := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
+				return cluster.IsSameManager(entry, former)
+			})
 			if at < 0 {
 				entries = append(entries, former)
 				continue

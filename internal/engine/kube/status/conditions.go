@@ -40,7 +40,8 @@ func withoutRepeats(entries []any) []any {
 		}
 		c := conditionIn(entry)
 		if i, repeated := index[c.Type]; !repeated {
-			index[c.Type], kept = len(kept), append(kept, entry)
+			index[c.Type] = len(kept)
+			kept = append(kept, entry)
 		} else if c.Updated.IsZero() || !c.Updated.Before(conditionIn(kept[i]).Updated) {
 			kept[i] = entry
 		}
@@ -78,7 +79,8 @@ type ConditionState struct {
 
 // text returns the condition with what its controller says about it.
 func (c ConditionState) text() string {
-	return strings.TrimRight(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, strings.TrimSpace(c.Reason+" "+c.Message)), ": ")
+	details := strings.TrimSpace(c.Reason + " " + c.Message)
+	return strings.TrimRight(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, details), ": ")
 }
 
 // isBefore reports whether the condition says that it is about an earlier generation.

@@ -22,7 +22,7 @@ func byConventions(obj *unstructured.Unstructured) notReadyReason {
 	confirmed := slices.ContainsFunc(conditions, func(c ConditionState) bool { return c.Status == "True" && nameOf(c.Type).is(summaries) })
 	settled := confirmed || phaseThat(obj, func(phase name) bool { return phase.is(goals) }) != ""
 	for _, c := range conditions {
-		if contradicts(c) || !settled && reportsTrouble(c) {
+		if contradicts(c) || (!settled && reportsTrouble(c)) {
 			return notReadyReason{"the general rule for conditions", c.text()}
 		}
 	}
@@ -30,8 +30,10 @@ func byConventions(obj *unstructured.Unstructured) notReadyReason {
 		// Other fields often describe something else, such as the result of a check.
 		return notReadyReason{}
 	}
-	if field := phaseThat(obj, func(phase name) bool { return phase.isTrouble() || phase.beginsWith(activities) }); field != "" {
-		return notReadyReason{"the general rule for phases", withOperatorMessage(obj, fmt.Sprintf("status.%s is %s", field, statusText(obj, field)))}
+	isUnready := func(phase name) bool { return phase.isTrouble() || phase.beginsWith(activities) }
+	if field := phaseThat(obj, isUnready); field != "" {
+		message := fmt.Sprintf("status.%s is %s", field, statusText(obj, field))
+		return notReadyReason{"the general rule for phases", withOperatorMessage(obj, message)}
 	}
 	for _, field := range []string{"ready", "healthy"} {
 		if value, found, _ := unstructured.NestedBool(obj.Object, "status", field); found && !value {
@@ -43,8 +45,9 @@ func byConventions(obj *unstructured.Unstructured) notReadyReason {
 
 // contradicts reports whether a condition makes an object unready, whatever else its status says.
 func contradicts(c ConditionState) bool {
-	kind := nameOf(c.Type)
-	return kind.is(essentials) && c.Status != "True" || c.Type == "Degraded" && c.Status == "True"
+	lacksEssential := nameOf(c.Type).is(essentials) && c.Status != "True"
+	isDegraded := c.Type == "Degraded" && c.Status == "True"
+	return lacksEssential || isDegraded
 }
 
 // reportsTrouble reports whether a condition makes an object unready if nothing says that it is ready.
@@ -67,8 +70,9 @@ func byGeneration(obj *unstructured.Unstructured) notReadyReason {
 	if !latest.isBefore(obj.GetGeneration()) {
 		return notReadyReason{}
 	}
-	return notReadyReason{"the general rule for generations", fmt.Sprintf(
-		"the object has generation %d, but its condition %s is about generation %d", obj.GetGeneration(), latest.Type, latest.ObservedGeneration)}
+	message := fmt.Sprintf("the object has generation %d, but its condition %s is about generation %d",
+		obj.GetGeneration(), latest.Type, latest.ObservedGeneration)
+	return notReadyReason{"the general rule for generations", message}
 }
 
 // current returns the conditions of an object, except for those that are left from a former spec.
@@ -80,23 +84,28 @@ func current(obj *unstructured.Unstructured) []ConditionState {
 // of a pause may be about a former spec, because some operators observe no generation during a pause.
 func isPaused(obj *unstructured.Unstructured) bool {
 	told, resumed := pauseInSpec(obj)
-	if told || resumed && isBehind(obj) {
-		return told
+	if told {
+		return true
+	}
+	if resumed && isBehind(obj) {
+		return false
 	}
 	if statusText(obj, "phase") == "Degraded" {
 		return false // A Rollout that is aborted during a pause keeps its condition Paused.
 	}
 	seen := lastObserved(obj)
-	return phaseThat(obj, func(phase name) bool { return phase.is(pauses) }) != "" || slices.ContainsFunc(Conditions(obj),
-		func(c ConditionState) bool {
-			if c.isBefore(seen) {
-				return false // The operator has worked since then.
-			}
-			if nameOf(c.Type).endsWith(pauses) {
-				return c.Status == "True"
-			}
-			return nameOf(c.Reason).endsWith(pauses)
-		})
+	if phaseThat(obj, func(phase name) bool { return phase.is(pauses) }) != "" {
+		return true
+	}
+	return slices.ContainsFunc(Conditions(obj), func(c ConditionState) bool {
+		if c.isBefore(seen) {
+			return false // The operator has worked since then.
+		}
+		if nameOf(c.Type).endsWith(pauses) {
+			return c.Status == "True"
+		}
+		return nameOf(c.Reason).endsWith(pauses)
+	})
 }
 
 // mayResume reports whether an object counts as paused, although its latest change may have ended the pause.
@@ -110,7 +119,7 @@ func pauseInSpec(obj *unstructured.Unstructured) (on, off bool) {
 	for _, field := range []string{"paused", "suspend"} {
 		paused, found, _ := unstructured.NestedBool(obj.Object, "spec", field)
 		on = on || paused
-		off = off || found && !paused
+		off = off || (found && !paused)
 	}
 	return on, off
 }

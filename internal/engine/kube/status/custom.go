@@ -43,7 +43,8 @@ func ofCustom(obj *unstructured.Unstructured, known []operatorRule) (Result, str
 // WaitingRule returns the name of the built-in rule by which a custom resource is not ready. It is
 // empty for other objects, and if a rule of the user decides.
 func WaitingRule(obj *unstructured.Unstructured, hints Hints) string {
-	if _, unmet := unmetHint(withNumericGeneration(obj), hints); unmet || !hints.knowsOperators(obj) || obj.GetDeletionTimestamp() != nil {
+	_, unmet := unmetHint(withNumericGeneration(obj), hints)
+	if unmet || !hints.knowsOperators(obj) || obj.GetDeletionTimestamp() != nil {
 		return ""
 	}
 	if _, failed := failedByUser(obj, hints, Result{}); failed {
@@ -73,7 +74,8 @@ func MayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
 func MayPredateSpec(obj *unstructured.Unstructured, hints Hints) bool {
 	rule := ruleFor(obj, operatorRules())
 	hasCondition := hints.HasReadyWhen() || hints.FailedWhen != "" || hints.Provider.FailedWhen != ""
-	if hints.Provider.KstatusOnly || hints.ignoresStatus() || rule.OnRequest && !hasCondition {
+	notRequested := rule.OnRequest && !hasCondition
+	if hints.Provider.KstatusOnly || hints.ignoresStatus() || notRequested {
 		return false
 	}
 	return firstReason(rule.Expects, obj) != "" && rule.pausedReason(obj) == "" && Of(obj, hints).State == Ready
@@ -114,7 +116,8 @@ func withUsualStatus(obj *unstructured.Unstructured) *unstructured.Unstructured 
 			fields, _ := entry.(map[string]any)
 			if value, isBool := fields["status"].(bool); isBool {
 				fields = maps.Clone(fields)
-				fields["status"], entries[i] = map[bool]string{true: "True", false: "False"}[value], fields
+				fields["status"] = map[bool]string{true: "True", false: "False"}[value]
+				entries[i] = fields
 			}
 		}
 	}

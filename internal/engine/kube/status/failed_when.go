@@ -29,5 +29,6 @@ func failedByUser(obj *unstructured.Unstructured, hints Hints, readiness Result)
 // isOutdated reports whether the status of an object says that it describes a former spec.
 func isOutdated(obj *unstructured.Unstructured) bool {
 	seen, found, _ := unstructured.NestedInt64(withNumericGeneration(obj).Object, "status", "observedGeneration")
-	return found && seen < obj.GetGeneration() || byGeneration(obj).rule != ""
+	statusIsBehind := found && seen < obj.GetGeneration()
+	return statusIsBehind || byGeneration(obj).rule != ""
 }

@@ -33,7 +33,8 @@ func failureOf(obj *unstructured.Unstructured) Failure {
 	if kind == object.JobKind || kind == object.PodKind || !hasStatus(obj) {
 		return Failure{}
 	}
-	if progressing, _ := Condition(obj, "Progressing"); kind == deploymentKind && progressing.Status == "False" {
+	progressing, _ := Condition(obj, "Progressing")
+	if kind == deploymentKind && progressing.Status == "False" {
 		// The condition outlives generations that start no rollout.
 		return Failure{uid: obj.GetUID(), reported: progressing.Updated.UTC()}
 	}

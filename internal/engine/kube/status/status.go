@@ -98,7 +98,8 @@ func ofKstatus(obj *unstructured.Unstructured) Result {
 		return Result{InProgress, err.Error()}
 	}
 	// The words of kstatus suggest a stuck deletion, but usually the new pods are not ready.
-	if old, ok := strings.CutPrefix(computed.Message, "Pending termination: "); ok && obj.GroupVersionKind().GroupKind() == deploymentKind {
+	old, hasOldPods := strings.CutPrefix(computed.Message, "Pending termination: ")
+	if hasOldPods && obj.GroupVersionKind().GroupKind() == deploymentKind {
 		computed.Message = "the rollout is not finished, old pods remaining: " + old
 	}
 	switch computed.Status {

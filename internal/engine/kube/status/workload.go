@@ -22,7 +22,8 @@ func ofWorkload(obj *unstructured.Unstructured, hints Hints) (result Result, ok 
 	}
 	switch obj.GroupVersionKind().GroupKind() {
 	case deploymentKind:
-		return Result{Ready, "the Deployment is paused"}, object.StrategyOf(obj.Object).Paused && observed(obj)
+		pauseObserved := object.StrategyOf(obj.Object).Paused && observed(obj)
+		return Result{Ready, "the Deployment is paused"}, pauseObserved
 	case object.JobKind:
 		return Result{Ready, "the Job is suspended"}, hints.Suspended
 	case object.HPAKind:
@@ -97,7 +98,8 @@ func withNumericGeneration(obj *unstructured.Unstructured) *unstructured.Unstruc
 	if !isText {
 		return obj
 	}
-	content, status := maps.Clone(obj.Object), maps.Clone(status)
+	content := maps.Clone(obj.Object)
+	status = maps.Clone(status)
 	delete(status, "observedGeneration")
 	if generation, err := strconv.ParseInt(text, 10, 64); err == nil {
 		status["observedGeneration"] = generation

@@ -86,7 +86,8 @@ func (p Pod) Equal(other Pod) bool {
 }
 
 func portIn(port map[string]any, nameField string) Port {
-	return Port{Name: textAt(port, nameField), Protocol: cmp.Or(corev1.Protocol(textAt(port, "protocol")), corev1.ProtocolTCP)}
+	protocol := corev1.Protocol(textAt(port, "protocol"))
+	return Port{Name: textAt(port, nameField), Protocol: cmp.Or(protocol, corev1.ProtocolTCP)}
 }
 
 func labelsAt(content any, path ...string) map[string]string {

@@ -74,7 +74,9 @@ func SwitchesOf(before, after map[string]any) (switches []Switch) {
 		return nil
 	}
 	for _, from := range former {
-		i := slices.IndexFunc(next, func(to Route) bool { return to.number == from.number && to.Target.Protocol == from.Target.Protocol })
+		i := slices.IndexFunc(next, func(to Route) bool {
+			return to.number == from.number && to.Target.Protocol == from.Target.Protocol
+		})
 		if i < 0 && from.name != "" {
 			i = slices.IndexFunc(next, func(to Route) bool { return to.name == from.name })
 		}

@@ -8,7 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// AddedKeys are the keys that others have added to the maps inside a value. The zero value has none.
+// AddedKeys are the keys that others have added to the maps inside a value, such as a weight that a controller adds to
+// an item of a list of routes. An update keeps them. The zero value has none.
 type AddedKeys struct {
 	// without and with are the value without the keys and with them. Their lists have the same items.
 	without, with any
@@ -25,6 +26,8 @@ func KeysInItems(applied, live any) AddedKeys {
 	return AddedKeys{without: applied, with: withKeys(applied, live, false)}
 }
 
+// withKeys returns an applied value together with the keys that the live value has added inside of list items.
+// inItem says that the value is, or is part of, a list item.
 func withKeys(applied, live any, inItem bool) any {
 	switch asked := applied.(type) {
 	case map[string]any:
@@ -32,10 +35,12 @@ func withKeys(applied, live any, inItem bool) any {
 		all := maps.Clone(asked)
 		for key, value := range has {
 			switch {
-			case isAboutPods(has, key):
+			case isAboutPods(has, key): // An addition to a pod template is drift.
 			case asked[key] != nil:
+				// The manifest has the key, but others may have added keys below it.
 				all[key] = withKeys(asked[key], value, inItem)
 			case inItem && !holdsPods(value):
+				// Others have added the key. Outside of list items, [Additions] finds such keys.
 				all[key] = value
 			}
 		}
@@ -51,14 +56,17 @@ func withKeys(applied, live any, inItem bool) any {
 	return applied
 }
 
-// intactItems returns the live indexes of the applied items that still have all their values.
+// intactItems finds the applied items that still have all their values in a live list. It returns their live indexes
+// by their applied ones.
 func intactItems(applied, live []any) map[int]int {
 	allInPlace := len(live) >= len(applied) && contains(live[:len(applied)], applied)
 	if !allInPlace {
+		// Others have moved, changed or removed an item.
 		pairs := matchItems(applied, live, live)
 		maps.DeleteFunc(pairs, func(i, j int) bool { return !contains(live[j], applied[i]) })
 		return pairs
 	}
+
 	pairs := map[int]int{}
 	for i := range applied {
 		pairs[i] = i
@@ -66,7 +74,8 @@ func intactItems(applied, live []any) map[int]int {
 	return pairs
 }
 
-// IgnoredKeys returns the keys of a live value that have [IgnoredMask] in a copy of that value.
+// IgnoredKeys returns the keys of a live value that ignore_fields leaves to others. masked is a copy of that value, in
+// which these keys have [IgnoredMask].
 func IgnoredKeys(masked, live any) AddedKeys {
 	return AddedKeys{without: withoutMasked(masked), with: live, ignored: true}
 }
@@ -92,6 +101,7 @@ func withoutMasked(masked any) any {
 	return masked
 }
 
+// isAllMasked reports whether a value is [IgnoredMask], or a non-empty map of nothing but such values.
 func isAllMasked(value any) bool {
 	content, _ := value.(map[string]any)
 	for _, child := range content {
@@ -113,6 +123,7 @@ func (k AddedKeys) AddTo(manifest any) any {
 		for key, value := range with {
 			addedByOthers := without[key] == nil && value != nil
 			if asked[key] != nil {
+				// The manifest has the key, but others may have added keys below it.
 				all[key] = AddedKeys{without[key], value, k.ignored}.AddTo(asked[key])
 			} else if addedByOthers && !k.isRemovedBy(asked, key) {
 				all[key] = runtime.DeepCopyJSONValue(value)
@@ -126,6 +137,7 @@ func (k AddedKeys) AddTo(manifest any) any {
 			return manifest // The whole list was added.
 		}
 		all := slices.Clone(asked)
+		// The keys follow their item, even if the manifest has moved it from the index j to i.
 		for i, j := range matchItems(asked, without, with) {
 			all[i] = AddedKeys{without[j], with[j], k.ignored}.AddTo(asked[i])
 		}
@@ -134,8 +146,8 @@ func (k AddedKeys) AddTo(manifest any) any {
 	return manifest
 }
 
-// isRemovedBy reports whether a map of the manifest has a null for a key that is new since the last apply.
-// Templates also write null by accident, so an old one removes nothing.
+// isRemovedBy reports whether the user removes an added key, by setting it to null in a map of the manifest.
+// Templates also write null by accident, so a null that the last apply already had removes nothing.
 func (k AddedKeys) isRemovedBy(manifest map[string]any, key string) bool {
 	applied, _ := k.without.(map[string]any)
 	_, had := applied[key]

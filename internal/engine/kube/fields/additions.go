@@ -7,8 +7,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// Additions returns the entries that a live list or map has besides those of an applied one; nil if it
-// has none. ok is false if an applied entry is missing or has changed.
+// Additions returns the entries that a live list or map has besides those of an applied one, such as a rule that a
+// controller has appended. added is nil for none. ok is false if an applied entry is missing or has changed.
 func Additions(applied, live any) (added any, ok bool) { return additions(applied, live, false) }
 
 // additions does the work of [Additions]. Unless a list is unordered, an entry before an applied one is a
@@ -18,11 +18,12 @@ func additions(applied, live any, unordered bool) (any, bool) {
 	case map[string]any:
 		asked, isMap := applied.(map[string]any)
 		if !isMap {
-			return nil, false
+			return nil, false // Somebody has put a map in the place of another value.
 		}
 		return addedKeys(asked, has)
 	case []any:
 		asked, isList := applied.([]any)
+		// Take the applied entries out of the live list, one by one. What remains was added.
 		rest := slices.Clone(has)
 		for _, entry := range asked {
 			i := slices.IndexFunc(rest, func(other any) bool { return covers(other, entry) })
@@ -33,20 +34,27 @@ func additions(applied, live any, unordered bool) (any, bool) {
 			}
 			rest = slices.Delete(rest, i, i+1)
 		}
+
 		if len(rest) == 0 {
 			return nil, isList
 		}
 		return rest, isList
 	}
+
+	// The live value is a scalar, or is missing. So nothing was added, but it may have changed.
 	return nil, covers(live, applied)
 }
 
+// addedKeys is [Additions] for maps. The result has the keys that only the live map has, and the additions below the
+// other keys.
 func addedKeys(applied, live map[string]any) (any, bool) {
 	added := maps.Clone(live)
 	for key, value := range applied {
 		if value == nil {
-			continue
+			continue // A null asks for nothing, so a live value counts as added.
 		}
+
+		// All expressions of a selector must match, so their order does not matter.
 		unordered := key == "matchExpressions"
 		more, ok := additions(value, live[key], unordered)
 		if !ok {
@@ -57,6 +65,7 @@ func addedKeys(applied, live map[string]any) (any, bool) {
 			delete(added, key)
 		}
 	}
+
 	if len(added) == 0 {
 		return nil, true
 	}
@@ -64,19 +73,22 @@ func addedKeys(applied, live map[string]any) (any, bool) {
 }
 
 // WithoutAppended returns a result of [Additions] without the entries that were appended to applied lists, and
-// whether it had any. The keys that were added to maps remain.
+// whether it had any. The keys that were added to maps remain. It is for lists that people have edited in Argo CD,
+// whose entries are drift.
 func WithoutAppended(applied, added any) (rest any, found bool) {
 	if applied == nil {
-		return added, false
+		return added, false // The whole value was added, even if it is a list.
 	}
 	more, isMap := added.(map[string]any)
 	if !isMap {
-		return nil, added != nil
+		return nil, added != nil // The applied value is a list, or has no additions.
 	}
+
 	asked, _ := applied.(map[string]any)
 	keys := map[string]any{}
 	for key, value := range more {
 		kept, appended := WithoutAppended(asked[key], value)
+		// A key that had nothing but appended entries is dropped.
 		if kept != nil || !appended {
 			keys[key] = kept
 		}
@@ -88,12 +100,12 @@ func WithoutAppended(applied, added any) (rest any, found bool) {
 	return keys, found
 }
 
-// covers reports whether a live value is an applied one, apart from defaults in its maps. The API server
-// omits empty values.
+// covers reports whether a live value has all that an applied one asks for. Its maps may have further keys, such as
+// defaults. Empty strings, maps and lists may be missing, because the API server omits them.
 func covers(live, applied any) bool {
 	switch asked := applied.(type) {
 	case nil:
-		return true
+		return true // A null asks for nothing.
 	case map[string]any:
 		has, _ := live.(map[string]any)
 		for key, value := range asked {
@@ -116,6 +128,7 @@ func Extend(asked, added any) any {
 	if asked == nil {
 		return added
 	}
+
 	switch more := added.(type) {
 	case map[string]any:
 		if own, ok := asked.(map[string]any); ok {
@@ -133,6 +146,8 @@ func Extend(asked, added any) any {
 			return slices.Concat(own, slices.DeleteFunc(slices.Clone(more), isInManifest))
 		}
 	}
+
+	// Nothing was added, or the manifest has a scalar or a value of another type, which wins.
 	return asked
 }
 
@@ -143,7 +158,8 @@ type Addition struct {
 	Applied any
 	// Entries is the result of [Additions].
 	Entries any
-	Keys    AddedKeys
+	// Keys are those that were added to the maps inside the value.
+	Keys AddedKeys
 	// Contested means that others have also changed an applied part of the value.
 	Contested bool
 	// AppendedByHand means that the live value also has list entries of people, which Entries lacks.
@@ -154,6 +170,7 @@ type Addition struct {
 func PutAdditions(content map[string]any, all []Addition) {
 	for _, addition := range all {
 		asked, _ := At(content, addition.Path)
+		// The result is nil if the manifest no longer has the value, and others have added no entries.
 		if extended := Extend(addition.Keys.AddTo(asked), addition.Entries); extended != nil {
 			Put(content, addition.Path, extended)
 		}

@@ -8,13 +8,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// fieldsOfChange is the maximum number of fields in the entry of a changed object.
-const fieldsOfChange = 3
+// maxFieldsInEntry is the maximum number of fields in the entry of a changed object.
+const maxFieldsInEntry = 3
 
 // FewOf joins the first of some field names and counts the rest.
 func FewOf(fields []string) string {
-	if len(fields) > fieldsOfChange+1 {
-		return phrase.FirstOf(fields, fieldsOfChange)
+	// A single further name is printed, instead of "and 1 more".
+	if len(fields) > maxFieldsInEntry+1 {
+		return phrase.FirstOf(fields, maxFieldsInEntry)
 	}
 	return strings.Join(fields, ", ")
 }
@@ -29,7 +30,8 @@ func Changed(before, after string) []string {
 	return names
 }
 
-// Compare returns the fields in which two texts of an object differ.
+// Compare returns the fields in which two JSON texts of an object differ. It returns nil if one of them cannot be
+// decoded, such as the empty text of an object that does not exist. privacy says which values must not be printed.
 func Compare(before, after string, privacy diff.Privacy, depth diff.Depth) []diff.Change {
 	was, err := object.DecodeCanonical(before)
 	if err != nil {

@@ -2,12 +2,12 @@ package fields
 
 import "slices"
 
-// contains reports whether a value is an inner one, apart from further keys in its maps, and from
-// missing keys that [IsZero] holds for.
+// contains reports whether outer has all values of inner. Its maps may have further keys. They may also lack keys whose
+// value is false, "" or [], because controllers drop these. Lists must have the same length and order.
 func contains(outer, inner any) bool {
 	switch part := inner.(type) {
 	case nil:
-		return true
+		return true // A null asks for nothing.
 	case map[string]any:
 		whole, isMap := outer.(map[string]any)
 		for key, value := range part {
@@ -24,13 +24,12 @@ func contains(outer, inner any) bool {
 	return outer == inner
 }
 
-// matchItems finds the items of a list among former ones, and returns their former indexes by their own.
-// extended are the former items with the keys that others have added.
-//
-// An item is the same if it is equal, else if it has the same name, else if it has only gained or only
-// lost keys. An item that could be one of several is none of them.
+// matchItems recognises the items of a list without keys among former ones, and returns their former indexes by their
+// own. extended are the former items with the keys that others have added.
 func matchItems(items, former, extended []any) map[int]int {
 	m := matching{pairs: map[int]int{}, items: len(items), taken: make([]bool, len(former))}
+
+	// The surest criterion comes first, because a pair is final. Equal items are paired in their order.
 	for i, item := range items {
 		isEqual := func(_, j int) bool { return contains(item, former[j]) && contains(former[j], item) }
 		if equal := m.candidates(i, isEqual); len(equal) > 0 {
@@ -38,6 +37,8 @@ func matchItems(items, former, extended []any) map[int]int {
 			m.taken[equal[0]] = true
 		}
 	}
+
+	// For the other criteria, an item that could be one of several is none of them.
 	hasSameName := func(i, j int) bool { return nameOf(items[i]) != "" && nameOf(items[i]) == nameOf(former[j]) }
 	hasOnlyLostKeys := func(i, j int) bool { return contains(extended[j], items[i]) }
 	hasOnlyGainedKeys := func(i, j int) bool { return contains(items[i], former[j]) }
@@ -47,6 +48,7 @@ func matchItems(items, former, extended []any) map[int]int {
 	return m.pairs
 }
 
+// nameOf returns the field "name" of a list item; empty if it has none.
 func nameOf(item any) string {
 	content, _ := item.(map[string]any)
 	name, _ := content["name"].(string)
@@ -55,12 +57,14 @@ func nameOf(item any) string {
 
 // matching pairs the indexes of items with those of former items.
 type matching struct {
+	// items is the number of items.
 	items int
+	// pairs has the former index of each recognised item, and taken says which former items are in a pair.
 	pairs map[int]int
 	taken []bool
 }
 
-// candidates returns the free former items that fit an item; nil if that has its pair.
+// candidates returns the unpaired former items that fit the item i; nil if that item is already paired.
 func (m matching) candidates(i int, fits func(i, j int) bool) (found []int) {
 	_, paired := m.pairs[i]
 	for j, taken := range m.taken {
@@ -73,6 +77,7 @@ func (m matching) candidates(i int, fits func(i, j int) bool) (found []int) {
 
 // pairUnique pairs each item that has a single candidate, unless that is also the only one of another item.
 func (m matching) pairUnique(fits func(i, j int) bool) {
+	// A new pair takes a candidate away from other items, so repeat until a round finds none.
 	for before := -1; before < len(m.pairs); {
 		before = len(m.pairs)
 		wantedBy := map[int][]int{}
@@ -81,6 +86,7 @@ func (m matching) pairUnique(fits func(i, j int) bool) {
 				wantedBy[found[0]] = append(wantedBy[found[0]], i)
 			}
 		}
+
 		for j, by := range wantedBy {
 			if len(by) == 1 {
 				m.pairs[by[0]] = j

@@ -24,8 +24,8 @@ type LongTexts map[string]string
 
 // Limits of [LongTexts], in bytes.
 const (
-	longestText = 1 << 20
-	allTexts    = 2 << 20
+	textLimit     = 1 << 20
+	allTextsLimit = 2 << 20
 )
 
 // TextSources are where the texts behind elisions can be found.
@@ -38,14 +38,16 @@ type TextSources struct {
 	IsSecret func(text string) bool
 }
 
-// TextsOf returns the texts behind the elisions in the state JSON of objects. It is nil if there are none.
+// TextsOf returns the texts behind the elisions in the state JSON of objects, so that a later plan can show which
+// of their lines change. It is nil if there are none.
 func (s TextSources) TextsOf(stateJSON map[string]string) LongTexts {
 	texts := LongTexts{}
 	for key, text := range stateJSON {
 		for pointer, elision := range elidedTexts(text) {
 			if former, known := s.Former[elision]; known {
-				texts[elision] = former
+				texts[elision] = former // A text that was withheld stays so.
 			} else if whole := s.Objects[key]; whole != nil && texts[elision] == "" {
+				// Several objects can have the same text. The first one that still has it counts.
 				texts[elision] = textAt(whole, pointer, elision)
 			}
 		}
@@ -53,7 +55,9 @@ func (s TextSources) TextsOf(stateJSON map[string]string) LongTexts {
 	if len(texts) == 0 {
 		return nil
 	}
-	room := allTexts
+
+	// Withhold the texts that exceed the limit or contain a secret. Sorting makes each run choose the same ones.
+	room := allTextsLimit
 	for _, elision := range slices.Sorted(maps.Keys(texts)) {
 		// A secret text takes its room, too. Otherwise, a better search for secrets would let other texts in.
 		room -= len(texts[elision])
@@ -71,6 +75,7 @@ func (s TextSources) PasswordsIn(stateJSON map[string]string) map[string]string 
 	for id, whole := range s.Objects {
 		for pointer, elision := range elidedTexts(stateJSON[id]) {
 			text := textAt(whole, pointer, elision)
+
 			key, line := redact.FirstPassword(text)
 			switch {
 			case line == 0: // The text has no password.
@@ -95,17 +100,19 @@ func (t LongTexts) Cover(stateJSON string) bool {
 	return true
 }
 
-// elidedTexts returns the elisions in an object's state JSON, by JSON pointer. Those of a CRD are schemas,
-// and no text of a Secret is stored.
+// elidedTexts returns the elisions in an object's state JSON, by JSON pointer. It leaves out CRDs, whose elisions
+// are schemas and no texts, and Secrets, whose texts are never stored.
 func elidedTexts(stateJSON string) map[string]string {
 	if !strings.Contains(stateJSON, diff.ElisionMarker) {
-		return nil
+		return nil // Most objects have no elision, and need not be decoded.
 	}
+
 	content, _ := object.DecodeCanonical(stateJSON) // The provider has encoded the text itself.
 	kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind()
 	if kind == crd.Kind || kind == object.SecretKind {
 		return nil
 	}
+
 	elisions := map[string]string{}
 	for at, text := range jsonvalue.Texts(content) {
 		if diff.IsElided(text) {
@@ -115,21 +122,25 @@ func elidedTexts(stateJSON string) map[string]string {
 	return elisions
 }
 
-// textAt returns the text of a field if it is the one behind an elision, and people can read it.
+// textAt returns the text at a pointer of an object, which an elision stands for. It is empty if the text must be
+// withheld.
 func textAt(whole *unstructured.Unstructured, pointer, elision string) string {
 	value, _ := jsonvalue.ValueAt(whole.Object, pointer)
 	text, _ := value.(string)
-	if len(text) > longestText || Elide(text) != elision {
+	if len(text) > textLimit || Elide(text) != elision {
+		// The text is too large to store, or the field has changed since it was elided.
 		return ""
 	}
 	if IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
+		// The text would be taken for a mask, or people cannot read it.
 		return ""
 	}
 	return text
 }
 
-// isBinary reports whether a text is data, as it is or in base64. A list of words has shorter lines than base64.
+// isBinary reports whether a text is base64 or no UTF-8, or has characters that steer a terminal.
 func isBinary(text string) bool {
+	// A list of words, one on each line, can be valid base64, too. But real base64 has longer lines.
 	const shortestLine = 60
 	first, _, _ := strings.Cut(text, "\n")
 	_, err := base64.StdEncoding.DecodeString(text)

@@ -56,13 +56,13 @@ func TestWhichLongTextsAreKept(t *testing.T) {
 func TestLongTextsOfAComponentHaveALimit(t *testing.T) {
 	spec := map[string]any{}
 	for _, name := range []string{"a", "b", "c"} {
-		spec[name] = strings.Repeat(name+"\n", longestText/2)
+		spec[name] = strings.Repeat(name+"\n", textLimit/2)
 	}
 	size := 0
 	for _, text := range keptTexts(t, "Widget", spec, LongTexts{Elide("unused"): "unused"}) {
 		size += len(text)
 	}
-	if size != allTexts {
+	if size != allTextsLimit {
 		t.Errorf("%d bytes are kept", size)
 	}
 }

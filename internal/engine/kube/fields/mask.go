@@ -52,21 +52,29 @@ func ElideDrifted(inState map[string]any, live any) string {
 	return Elide(object.LeafText(live))
 }
 
-// Show returns the canonical JSON of an object as the state keeps it. mask returns the text for each
-// secret value; see [PointersToMask]. Fields that match a pattern in ignored have no value, and large
-// values are elided.
-func Show(obj *unstructured.Unstructured, secrets map[string]bool, ignored []string, mask func(pointer string) string) (string, error) {
+// Show returns the canonical JSON of an object as the state keeps it. secrets has the JSON pointers to secret
+// values as its keys, and mask returns the text for each; see [PointersToMask]. Fields that match a pattern in ignored
+// get [IgnoredMask], and large values are elided.
+func Show(
+	obj *unstructured.Unstructured, secrets map[string]bool, ignored []string, mask func(pointer string) string,
+) (string, error) {
 	content := runtime.DeepCopyJSON(obj.Object)
+	// A text of the manifest that only looks like a mask is elided, so that nobody takes it for one.
 	elideStrings(content, IsMasked)
+
 	ignored = jsonvalue.ExpandAll(content, ignored)
 	for _, pointer := range ignored {
 		jsonvalue.SetValueAt(content, pointer, IgnoredMask)
 	}
+
+	// An ignored secret keeps IgnoredMask, so that a change of its value does not show.
 	for _, pointer := range PointersToMask(obj, secrets) {
 		if !IsWithin(pointer, ignored) {
 			jsonvalue.SetValueAt(content, pointer, mask(pointer))
 		}
 	}
+
+	// This comes after the masks, so that a long secret leaves no digest.
 	ElideLarge(content)
 	return object.EncodeForState(content)
 }
@@ -91,6 +99,7 @@ func PointersToMask(obj *unstructured.Unstructured, secrets map[string]bool) []s
 	all := append(object.SecretPointers(obj), slices.Collect(maps.Keys(secrets))...)
 	slices.Sort(all)
 	all = slices.Compact(all)
+
 	return slices.DeleteFunc(slices.Clone(all), func(pointer string) bool {
 		_, exists := jsonvalue.ValueAt(obj.Object, pointer)
 		isAbove := func(outer string) bool { return strings.HasPrefix(pointer, outer+"/") }
@@ -110,6 +119,7 @@ func elideSchemas(content map[string]any) {
 	if obj.GroupVersionKind().GroupKind() != crd.Kind {
 		return
 	}
+
 	versions, _, _ := unstructured.NestedFieldNoCopy(content, "spec", "versions")
 	list, _ := versions.([]any)
 	for _, entry := range list {
@@ -123,8 +133,8 @@ func elideSchemas(content map[string]any) {
 	}
 }
 
-// needsElision reports whether the plan shows no more than size and digest of a text: it is
-// long, or would steer the terminal. Terraform prints texts of several lines as they are.
+// needsElision reports whether the plan shows no more than size and digest of a text: it is long, or would steer the
+// terminal. The latter needs several lines, because Terraform prints only such texts without escaping them.
 func needsElision(value any) bool {
 	text, _ := value.(string)
 	return len(text) > elisionLimit || (strings.Contains(text, "\n") && object.Deceives(text))
@@ -141,8 +151,8 @@ func elideStrings(content any, choose func(any) bool) {
 	})
 }
 
-// IsMasked reports whether a value in the state stands for another one. The text says so: where a
-// manifest itself has such a text, [Show] elides it.
+// IsMasked reports whether a value in the state is a mask or an elision. Its text suffices to tell, because
+// [Show] elides each text of a manifest that looks like one.
 func IsMasked(value any) bool {
 	return value == IgnoredMask || diff.IsHidden(value) || isElided(value)
 }
@@ -160,6 +170,7 @@ func ElidedHashes(key []byte, inState, live map[string]any) map[string]string {
 	for _, pointer := range MaskedPointers(inState) {
 		value, _ := jsonvalue.ValueAt(inState, pointer)
 		found, ok := LiveValue(inState, live, pointer)
+		// Skip the fields that the live object lacks, and the masks of secret and ignored values.
 		if !ok || !isElided(value) {
 			continue
 		}
@@ -192,16 +203,18 @@ func Fill(inState map[string]any, live map[string]any, ignored []string) map[str
 			jsonvalue.SetValueAt(filled, pointer, runtime.DeepCopyJSONValue(value))
 		}
 	}
-	var lost []string
+
+	// An ignored field that still has its mask is missing from the live object.
+	var missingIgnored []string
 	for _, pointer := range ignored {
 		if value, _ := jsonvalue.ValueAt(filled, pointer); value == IgnoredMask {
-			lost = append(lost, pointer)
+			missingIgnored = append(missingIgnored, pointer)
 		}
 	}
-	if len(lost) == 0 {
+	if len(missingIgnored) == 0 {
 		return filled
 	}
-	kept, _ := jsonvalue.Without(filled, lost).(map[string]any)
+	kept, _ := jsonvalue.Without(filled, missingIgnored).(map[string]any)
 	return kept
 }
 
@@ -210,13 +223,15 @@ func LiveValue(inState, live map[string]any, pointer string) (value any, exists 
 	return jsonvalue.ValueAt(live, PlaceIn(live, inState, pointer))
 }
 
-// PlaceIn returns where another state of an object has the value behind a mask or an elision. A person or a webhook
-// can have put a variable before the one with a secret. Only ignore_fields means the very index.
+// PlaceIn translates the JSON pointer to a mask or an elision in inState to the same field in another state of the
+// object. Its index can differ, because a person or a webhook can have put a variable before the one with a secret.
 func PlaceIn(other, inState map[string]any, pointer string) string {
 	mask, _ := jsonvalue.ValueAt(inState, pointer)
 	if moved, ok := diff.Counterpart(pointer, inState, other); ok && mask != IgnoredMask {
 		return moved
 	}
+
+	// The other state lacks the item, or the field is ignored: ignore_fields means the very index.
 	return pointer
 }
 

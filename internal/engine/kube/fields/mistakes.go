@@ -23,8 +23,8 @@ type Mistake struct {
 	Meant string
 }
 
-// Mistakes are those of one manifest. The API server names only one unknown field of each map, and never the
-// field of a quantity.
+// Mistakes are the unknown fields and the invalid quantities of one manifest. The API server names only one unknown
+// field of each map, and never the field of a quantity.
 type Mistakes struct{ Unknown, Quantities []Mistake }
 
 // quantityType is the name of quantities in the schemas of built-in kinds.
@@ -37,14 +37,16 @@ func MistakesIn(manifest map[string]any, like *typed.TypedValue) Mistakes {
 	return found
 }
 
+// visit adds the mistakes in a value. ref is its type among the types of the schema, and at is its place.
 func (m *Mistakes) visit(types *schema.Schema, ref schema.TypeRef, value any, at Mistake) {
 	if ref.NamedType != nil && *ref.NamedType == quantityType {
 		_, err := resource.ParseQuantity(strings.TrimSpace(object.LeafText(value)))
-		if err != nil && value != nil {
+		if err != nil && value != nil { // A null only leaves the field unset.
 			m.Quantities = append(m.Quantities, at)
 		}
 		return
 	}
+
 	atom, _ := types.Resolve(ref)
 	if items, isList := value.([]any); isList && atom.List != nil {
 		for i, item := range items {
@@ -52,9 +54,10 @@ func (m *Mistakes) visit(types *schema.Schema, ref schema.TypeRef, value any, at
 			m.visit(types, atom.List.ElementType, item, inner)
 		}
 	}
+
 	entries, isMap := value.(map[string]any)
 	if !isMap || atom.Map == nil {
-		return
+		return // Only a map has unknown fields. The API server itself names a value of the wrong type.
 	}
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		inner := Mistake{Path: at.Path + "." + name, Pointer: at.Pointer + "/" + jsonvalue.Escape(name)}
@@ -63,6 +66,7 @@ func (m *Mistakes) visit(types *schema.Schema, ref schema.TypeRef, value any, at
 		case declared:
 			m.visit(types, field.Type, entries[name], inner)
 		case atom.Map.ElementType != schema.TypeRef{}:
+			// The map allows any key, as labels do.
 			m.visit(types, atom.Map.ElementType, entries[name], inner)
 		default:
 			inner.Meant = phrase.Nearest(name, declaredNames(atom.Map))

@@ -31,6 +31,7 @@ func At(content any, path fieldpath.Path) (any, bool) {
 	return content, true
 }
 
+// itemAt returns the item of a list that a path element selects, and whether there is one.
 func itemAt(content any, element fieldpath.PathElement) (any, bool) {
 	list, _ := content.([]any)
 	if i := indexOf(list, element); i >= 0 {
@@ -39,14 +40,16 @@ func itemAt(content any, element fieldpath.PathElement) (any, bool) {
 	return nil, false
 }
 
-// indexOf prefers an item that has all parts of a key. Otherwise, a port without a protocol would be taken for the
-// UDP port with the same number.
+// indexOf returns the index of the item that a path element selects by index, by value or by key; -1 if there is none.
 func indexOf(list []any, element fieldpath.PathElement) int {
 	if element.Key != nil {
+		// Prefer an item that has all parts of the key. Otherwise, a port without a protocol would be taken for the
+		// UDP port with the same number.
 		if i := slices.IndexFunc(list, func(item any) bool { return hasWholeKey(item, *element.Key) }); i >= 0 {
 			return i
 		}
 	}
+
 	for i, item := range list {
 		hasIndex := element.Index != nil && *element.Index == i
 		if hasIndex || isItem(item, element) {
@@ -56,6 +59,8 @@ func indexOf(list []any, element fieldpath.PathElement) int {
 	return -1
 }
 
+// isItem reports whether a path element selects a list item: by value, as in a set of finalizers, or by key, as
+// in a list of containers. Items can have covered secrets, which are revealed for the comparison.
 func isItem(item any, element fieldpath.PathElement) bool {
 	if element.Value != nil && value.Equals(*element.Value, value.NewValueInterface(diff.Reveal(item))) {
 		return true
@@ -63,7 +68,8 @@ func isItem(item any, element fieldpath.PathElement) bool {
 	return element.Key != nil && hasKey(item, *element.Key)
 }
 
-// IsAmbiguous reports whether a path leads through a list that has several items with its key.
+// IsAmbiguous reports whether a path leads through a list that has several items with its key, such as two environment
+// variables with one name.
 func IsAmbiguous(content any, path fieldpath.Path) bool {
 	for i, element := range path {
 		found, _ := At(content, path[:i])
@@ -82,6 +88,7 @@ func Put(content map[string]any, path fieldpath.Path, to any) {
 	above := path[:len(path)-1]
 	last := path[len(path)-1]
 	parent, _ := At(content, above)
+
 	switch container := parent.(type) {
 	case map[string]any:
 		if last.FieldName != nil {
@@ -93,6 +100,7 @@ func Put(content map[string]any, path fieldpath.Path, to any) {
 		}
 	case nil:
 		if last.FieldName != nil {
+			// The parent is missing, so add it as a map with this field.
 			Put(content, above, map[string]any{*last.FieldName: to})
 		}
 	}
@@ -110,18 +118,20 @@ func Remove(content map[string]any, path fieldpath.Path) {
 		}
 	case []any:
 		if i := indexOf(container, last); i >= 0 {
+			// The shorter list must replace the former one in its parent.
 			Put(content, above, slices.Delete(container, i, i+1))
 		}
 	}
 }
 
 // hasKey reports whether a list item has the values of a key. A part of the key that the item
-// lacks stands for a default.
+// lacks matches, because it stands for a default, such as the protocol of a port.
 func hasKey(item any, key value.FieldList) bool {
 	fields, ok := item.(map[string]any)
 	if !ok {
 		return false
 	}
+
 	for _, part := range key {
 		has, found := fields[part.Name]
 		if found && !value.Equals(part.Value, value.NewValueInterface(diff.Reveal(has))) {
@@ -131,6 +141,7 @@ func hasKey(item any, key value.FieldList) bool {
 	return true
 }
 
+// hasWholeKey is like [hasKey], but the item must have each part of the key.
 func hasWholeKey(item any, key value.FieldList) bool {
 	fields, _ := item.(map[string]any)
 	isMissing := func(part value.Field) bool { return fields[part.Name] == nil }

@@ -13,9 +13,11 @@ var Identity = fieldpath.NewSet(PathOf("/apiVersion"), PathOf("/kind"), PathOf("
 
 // Reaches reports whether a set has a path, or a field below it.
 func Reaches(set *fieldpath.Set, path fieldpath.Path) bool {
+	// Descend to the fields of the map or list that contains the last element.
 	for _, element := range path[:len(path)-1] {
 		set = set.WithPrefix(element)
 	}
+
 	last := path[len(path)-1]
 	return set.Members.Has(last) || !set.WithPrefix(last).Empty()
 }
@@ -55,6 +57,7 @@ func Overlaps(set *fieldpath.Set, path fieldpath.Path) bool {
 	for _, element := range path {
 		below := set.WithPrefix(element)
 		if below.Empty() {
+			// The set has nothing deeper, so it overlaps only if it has this element as a leaf.
 			return set.Members.Has(element)
 		}
 		set = below

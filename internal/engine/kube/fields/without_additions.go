@@ -17,6 +17,7 @@ func (a Addition) Without(live any) any {
 func (k AddedKeys) removeFrom(live any) any {
 	switch has := live.(type) {
 	case map[string]any:
+		// with is the applied value with the added keys, and without is the same value without them.
 		without, _ := k.without.(map[string]any)
 		with, _ := k.with.(map[string]any)
 		rest := maps.Clone(has)
@@ -35,6 +36,7 @@ func (k AddedKeys) removeFrom(live any) any {
 		without, _ := k.without.([]any)
 		with, _ := k.with.([]any)
 		rest := slices.Clone(has)
+		// Keys were only collected from the items that still have all applied values. i is the applied index.
 		for i, j := range intactItems(without, has) {
 			rest[j] = AddedKeys{without: without[i], with: with[i]}.removeFrom(has[j])
 		}
@@ -43,7 +45,8 @@ func (k AddedKeys) removeFrom(live any) any {
 	return live
 }
 
-// withoutEntries returns a copy of a live value without a result of [Additions].
+// withoutEntries returns a copy of a live value without the map keys and list entries that others have added to
+// the applied value. entries is the result of [Additions].
 func withoutEntries(live, applied, entries any) any {
 	switch added := entries.(type) {
 	case map[string]any:
@@ -51,6 +54,7 @@ func withoutEntries(live, applied, entries any) any {
 		if !isMap {
 			return live // Somebody has replaced the map, and its added entries with it.
 		}
+
 		asked, _ := applied.(map[string]any)
 		rest := maps.Clone(has)
 		for key, value := range added {

@@ -17,14 +17,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// DataOwner is what [Of] needs to know about a live object.
+// DataOwner is a live object whose deletion or update can destroy data, such as a PVC, a StatefulSet or a custom
+// resource. It has what [Of] needs to know about that object.
 type DataOwner struct {
 	ID  object.ID `json:"id"`
 	UID types.UID `json:"uid,omitempty"`
 	// Gone means that the object does not exist, or is being deleted.
 	Gone  bool  `json:"gone,omitempty"`
 	Rules Rules `json:"rules,omitempty"`
-	// PVCUID is the UID of the PVC of a volume. Released means that the volume has lost that PVC.
+	// Released means that a PersistentVolume has lost its PVC. PVCUID is the UID of its present or former PVC.
 	Released bool      `json:"released,omitempty"`
 	PVCUID   types.UID `json:"claim,omitempty"`
 	// Unbound means that a PVC holds no data; see [IsUnbound].
@@ -53,11 +54,17 @@ type PVC struct {
 // DataOwnerOf reads what decides whether a request for a live object destroys data. It leaves out the PVCs.
 // manager is the field manager of the provider.
 func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
-	dataOwner := DataOwner{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Unbound: IsUnbound(live, manager)}
+	dataOwner := DataOwner{
+		ID:      object.IDOf(live),
+		UID:     live.GetUID(),
+		Gone:    live.GetDeletionTimestamp() != nil,
+		Unbound: IsUnbound(live, manager),
+	}
 	if !IsCustom(dataOwner.ID.GroupKind()) {
 		// Only its operator knows what the fields of a custom resource mean.
 		dataOwner.Rules = RulesOf(live.Object)
 	}
+
 	phase, _, _ := unstructured.NestedString(live.Object, "status", "phase")
 	hasLostPVC := phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)
 	if dataOwner.ID.GroupKind() == object.VolumeKind {
@@ -68,22 +75,28 @@ func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
 	return dataOwner
 }
 
-// HasData reports whether the object has to stay for its data to stay. A StatefulSet does not, because its
-// PVCs can be detached.
-func (h *DataOwner) HasData() bool {
-	isDataItself := IsData(h.ID.GroupKind()) && !h.Unbound
-	return isDataItself || h.OwnsPVCs()
+// HasData reports whether the object has to stay for its data to stay. A StatefulSet does not, because it can be
+// deleted without its PVCs.
+func (d *DataOwner) HasData() bool {
+	isDataItself := IsData(d.ID.GroupKind()) && !d.Unbound
+	return isDataItself || d.OwnsPVCs()
 }
 
 // OwnsPVCs reports whether the object is a custom resource with PVCs.
-func (h *DataOwner) OwnsPVCs() bool { return IsCustom(h.ID.GroupKind()) && len(h.PVCs) > 0 }
+func (d *DataOwner) OwnsPVCs() bool { return IsCustom(d.ID.GroupKind()) && len(d.PVCs) > 0 }
 
-// FindApproved gives a Namespace those of the approved PVCs that still exist.
-func (h *DataOwner) FindApproved(approved NamedLosses, pvcs []metav1.PartialObjectMetadata) {
+// FindApproved is for a Namespace whose deletion has not finished. approved are the PVCs that this deletion was allowed
+// to take along. It notes those that are still among the live pvcs, and are not being deleted.
+func (d *DataOwner) FindApproved(approved NamedLosses, pvcs []metav1.PartialObjectMetadata) {
 	for _, pvc := range pvcs {
 		id := object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name}
 		if pvc.DeletionTimestamp == nil && approved.Has(Data{ID: id, UID: pvc.UID}) {
-			h.PVCs = append(h.PVCs, PVC{Namespace: pvc.Namespace, Name: pvc.Name, UID: pvc.UID, Annotations: pvc.Annotations})
+			d.PVCs = append(d.PVCs, PVC{
+				Namespace:   pvc.Namespace,
+				Name:        pvc.Name,
+				UID:         pvc.UID,
+				Annotations: pvc.Annotations,
+			})
 		}
 	}
 }
@@ -98,9 +111,9 @@ func PVCPrefixes(set string, content map[string]any) []string {
 	return prefixes
 }
 
-// FindPVCs picks the PVCs of a StatefulSet from those of its namespace. It leaves out the PVCs
-// that Kubernetes deletes anyway.
-func (h *DataOwner) FindPVCs(prefixes []string, pvcs []metav1.PartialObjectMetadata) {
+// FindPVCs picks the PVCs of a StatefulSet from those of its namespace, by the result of [PVCPrefixes]. It leaves out
+// the PVCs that Kubernetes deletes anyway: terminating ones, and those that a pod owns.
+func (d *DataOwner) FindPVCs(prefixes []string, pvcs []metav1.PartialObjectMetadata) {
 	for i := range pvcs {
 		pvc := &pvcs[i]
 		ownedByPod := slices.ContainsFunc(pvc.OwnerReferences, func(ref metav1.OwnerReference) bool {
@@ -109,87 +122,101 @@ func (h *DataOwner) FindPVCs(prefixes []string, pvcs []metav1.PartialObjectMetad
 		for _, prefix := range prefixes {
 			ordinal, fromTemplate := ordinalIn(pvc.Name, prefix)
 			if fromTemplate && pvc.DeletionTimestamp == nil && !ownedByPod {
-				h.PVCs = append(h.PVCs, PVC{Name: pvc.Name, UID: pvc.UID, Ordinal: ordinal, Owned: h.owns(pvc), Annotations: pvc.Annotations})
+				d.PVCs = append(d.PVCs, PVC{
+					Name:        pvc.Name,
+					UID:         pvc.UID,
+					Ordinal:     ordinal,
+					Owned:       d.owns(pvc),
+					Annotations: pvc.Annotations,
+				})
 			}
 		}
 	}
 }
 
 // AssumePVCs gives a StatefulSet the PVCs of its replicas, if the real ones cannot be read.
-func (h *DataOwner) AssumePVCs(prefixes []string) {
-	first, end := h.Rules.ordinals()
+func (d *DataOwner) AssumePVCs(prefixes []string) {
+	first, end := d.Rules.ordinals()
 	for _, prefix := range prefixes {
 		for ordinal := first; ordinal < end; ordinal++ {
-			h.PVCs = append(h.PVCs, PVC{Name: prefix + strconv.Itoa(ordinal), Ordinal: ordinal})
+			d.PVCs = append(d.PVCs, PVC{Name: prefix + strconv.Itoa(ordinal), Ordinal: ordinal})
 		}
 	}
 }
 
 // HasFormerReplicas reports whether a StatefulSet has PVCs of replicas that it no longer has.
-func (h *DataOwner) HasFormerReplicas() bool {
-	return slices.ContainsFunc(h.PVCs, func(pvc PVC) bool { return !h.Rules.hasReplica(pvc.Ordinal) })
+func (d *DataOwner) HasFormerReplicas() bool {
+	return slices.ContainsFunc(d.PVCs, func(pvc PVC) bool { return !d.Rules.hasReplica(pvc.Ordinal) })
 }
 
-// FindPods notes the former replicas that still have a pod which the StatefulSet controls or would adopt.
-func (h *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
+// FindPods sets [PVC.Surplus] for the replicas that a StatefulSet no longer has, but whose pod still exists, as
+// during a scale-down. A pod counts if the StatefulSet owns it, or would adopt it.
+func (d *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
 	var ordinals []int
 	for i := range pods {
 		pod := &pods[i]
 		adoptable := metav1.GetControllerOf(pod) == nil && pod.DeletionTimestamp == nil
-		belongsToSet := adoptable || h.owns(pod)
-		if ordinal, ok := ordinalIn(pod.Name, h.ID.Name+"-"); ok && belongsToSet {
+		belongsToSet := adoptable || d.owns(pod)
+		if ordinal, ok := ordinalIn(pod.Name, d.ID.Name+"-"); ok && belongsToSet {
 			ordinals = append(ordinals, ordinal)
 		}
 	}
-	for i, pvc := range h.PVCs {
-		h.PVCs[i].Surplus = !h.Rules.hasReplica(pvc.Ordinal) && slices.Contains(ordinals, pvc.Ordinal)
+
+	for i, pvc := range d.PVCs {
+		d.PVCs[i].Surplus = !d.Rules.hasReplica(pvc.Ordinal) && slices.Contains(ordinals, pvc.Ordinal)
 	}
 }
 
-// AssumePods gives all former replicas a pod, if the pods cannot be read and the StatefulSet has too many.
-func (h *DataOwner) AssumePods(live *unstructured.Unstructured) {
-	first, end := h.Rules.ordinals()
+// AssumePods stands in for [DataOwner.FindPods] if the pods cannot be listed. If the status of the StatefulSet counts
+// more pods than it has replicas, any former replica may still have one.
+func (d *DataOwner) AssumePods(live *unstructured.Unstructured) {
+	first, end := d.Rules.ordinals()
 	pods, _, _ := unstructured.NestedInt64(live.Object, "status", "replicas")
 	hasTooManyPods := pods > int64(end-first)
-	for i, pvc := range h.PVCs {
-		h.PVCs[i].Surplus = !h.Rules.hasReplica(pvc.Ordinal) && hasTooManyPods
+	for i, pvc := range d.PVCs {
+		d.PVCs[i].Surplus = !d.Rules.hasReplica(pvc.Ordinal) && hasTooManyPods
 	}
 }
 
 // owns reports whether an object has an owner reference to the data owner. Without a UID, it goes by kind and name.
-func (h *DataOwner) owns(dependent metav1.Object) bool {
+func (d *DataOwner) owns(dependent metav1.Object) bool {
 	return slices.ContainsFunc(dependent.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
-		if h.UID != "" {
-			return ref.UID == h.UID
+		if d.UID != "" {
+			return ref.UID == d.UID
 		}
 		kind := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()
-		return ref.Name == h.ID.Name && kind == h.ID.GroupKind()
+		return ref.Name == d.ID.Name && kind == d.ID.GroupKind()
 	})
 }
 
-// runs reports whether a PVC has a pod, or can get one at any time. The controller of a StatefulSet
+// hasPodFor reports whether a PVC has a pod, or can get one at any time. The controller of a StatefulSet
 // applies the retention policy only to such PVCs.
-func (h *DataOwner) runs(pvc PVC) bool { return pvc.Surplus || h.Rules.hasReplica(pvc.Ordinal) }
+func (d *DataOwner) hasPodFor(pvc PVC) bool { return pvc.Surplus || d.Rules.hasReplica(pvc.Ordinal) }
 
 // AllPVCs returns the PVCs of the data owner, whether or not Kubernetes deletes them with it.
-func (h *DataOwner) AllPVCs() []Data { return h.selectPVCs(func(PVC) bool { return true }) }
+func (d *DataOwner) AllPVCs() []Data { return d.selectPVCs(func(PVC) bool { return true }) }
 
-func (h *DataOwner) selectPVCs(chosen func(PVC) bool) []Data {
+// selectPVCs returns the chosen PVCs of the data owner as data that can be lost.
+func (d *DataOwner) selectPVCs(chosen func(PVC) bool) []Data {
 	var all []Data
-	for _, pvc := range h.PVCs {
+	for _, pvc := range d.PVCs {
 		if !chosen(pvc) {
 			continue
 		}
-		id := object.ID{Kind: object.PVCKind.Kind, Namespace: cmp.Or(pvc.Namespace, h.ID.Namespace), Name: pvc.Name}
+
+		id := object.ID{Kind: object.PVCKind.Kind, Namespace: cmp.Or(pvc.Namespace, d.ID.Namespace), Name: pvc.Name}
 		data := Data{ID: id, UID: pvc.UID, Policy: pvc.Policy}
-		if h.OwnsPVCs() {
-			data.Owner = h.ID
+		if d.OwnsPVCs() {
+			// A plan that names the loss of a custom resource also covers its PVCs.
+			data.Owner = d.ID
 		}
 		all = append(all, data)
 	}
 	return all
 }
 
+// ordinalIn returns the ordinal that follows a prefix in a name, such as 2 in "data-db-2". It accepts only numbers as
+// a StatefulSet writes them, so "data-db-02" has none.
 func ordinalIn(name, prefix string) (int, bool) {
 	digits, found := strings.CutPrefix(name, prefix)
 	ordinal, err := strconv.Atoi(digits)

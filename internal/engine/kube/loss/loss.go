@@ -57,24 +57,32 @@ func IsDataOwner(kind schema.GroupKind) bool {
 // IsCustom reports whether the objects of a kind are custom resources, which hold the PVCs that they own.
 func IsCustom(kind schema.GroupKind) bool { return !object.IsBuiltin(kind.Group) }
 
-// Of returns the data that a request destroys. after are the rules of the object after the request;
-// nil for a deletion.
+// Of returns the data that a request destroys. after are the replicas and policies that the object has after the
+// request; nil for a deletion.
 func Of(live DataOwner, after Rules) []Data {
 	kind := live.ID.GroupKind()
 	deletes := after == nil
+
+	// The first case must stay first, because it has the exceptions to the others. These are for different kinds or
+	// requests.
 	switch {
 	case live.Unbound, live.Gone && deletes:
+		// A PVC that was never bound holds no data. An object that is already being deleted is lost without this
+		// request.
 		return nil
 	case kind == object.StatefulSetKind && deletes:
-		// A PVC without a pod keeps its owner reference when the policy changes to Retain.
+		// whenDeleted: Delete takes along the PVCs of the pods. A PVC without a pod keeps its owner reference when
+		// the policy changes to Retain, so it is deleted, too.
 		return live.selectPVCs(func(pvc PVC) bool {
-			deletedByPolicy := live.Rules.DeletesPVCs() && live.runs(pvc)
+			deletedByPolicy := live.Rules.DeletesPVCs() && live.hasPodFor(pvc)
 			return pvc.Owned || deletedByPolicy
 		})
 	case kind == object.StatefulSetKind && after.DeletesSurplusPVCs():
+		// whenScaled: Delete takes the PVCs of the replicas that this write removes. If an earlier scale-down has
+		// already doomed a PVC, this write is not the cause.
 		return live.selectPVCs(func(pvc PVC) bool {
 			alreadyDoomed := live.Rules.DeletesSurplusPVCs() && !live.Rules.hasReplica(pvc.Ordinal)
-			losesPod := live.runs(pvc) && !after.hasReplica(pvc.Ordinal)
+			losesPod := live.hasPodFor(pvc) && !after.hasReplica(pvc.Ordinal)
 			return losesPod && !alreadyDoomed
 		})
 	case IsCustom(kind) && deletes:
@@ -82,6 +90,8 @@ func Of(live DataOwner, after Rules) []Data {
 	case IsData(kind) && deletes:
 		return []Data{{ID: live.ID, UID: live.UID}}
 	case live.Released && after.Reclaims() && !live.Rules.Reclaims():
+		// A volume has outlived its PVC. As soon as it gets the reclaim policy Delete or Recycle, Kubernetes acts on
+		// that.
 		return []Data{{ID: live.ID, UID: live.UID, FormerPVC: live.PVCUID}}
 	}
 	return nil
@@ -93,6 +103,7 @@ type NamedLosses []Data
 // Has reports whether data is itself a named loss. A newer object with the same name is other data.
 func (n NamedLosses) Has(data Data) bool {
 	return slices.ContainsFunc(n, func(namedLoss Data) bool {
+		// Without a UID, as for a PVC that could not be listed, the name must suffice.
 		mayBeSame := namedLoss.UID == data.UID || namedLoss.UID == "" || data.UID == ""
 		return namedLoss.ID == data.ID && mayBeSame
 	})

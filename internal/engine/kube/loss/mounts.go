@@ -25,6 +25,7 @@ type Mount struct {
 	ReadOnly bool
 	// field is the JSON pointer to the name, without indexes.
 	field string
+	// rules has the replicas and the first ordinal of the workload.
 	rules Rules
 }
 
@@ -37,6 +38,7 @@ func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 	if id.GroupKind() == object.JobKind {
 		return nil
 	}
+
 	template, _ := object.PodTemplateAt(id.GroupKind())
 	pod, _ := jsonvalue.ValueAt(content, template+"/spec")
 	add := func(name, volume, field string, readOnly bool) {
@@ -50,11 +52,15 @@ func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 			HasNoPods: object.HasNoReplicas(content) || jsonvalue.At(content, "spec", "suspend") == true,
 		})
 	}
+
+	// The PVC templates of a StatefulSet. A prefix is TEMPLATE-WORKLOAD-, and containers mount the volume TEMPLATE.
 	prefixes := PVCPrefixes(id.Name, content)
 	for _, prefix := range prefixes {
 		volume := strings.TrimSuffix(prefix, "-"+id.Name+"-")
 		add(prefix+"*", "", "/spec/volumeClaimTemplates/metadata/name", isOnlyRead(pod, volume))
 	}
+
+	// The volumes that name a PVC themselves.
 	jsonvalue.EachMap(jsonvalue.At(pod, "volumes"), func(volume map[string]any) {
 		name, _ := volume["name"].(string)
 		pvc, _ := jsonvalue.At(volume, "persistentVolumeClaim", "claimName").(string)
@@ -84,6 +90,7 @@ func isOnlyRead(pod any, volume string) bool {
 
 // MountsIn is [MountsOf] for the state JSON of an object. The text is empty if the object was never applied.
 func MountsIn(id object.ID, stateJSON string) Mounts {
+	// This matches both persistentVolumeClaim and volumeClaimTemplates.
 	if !strings.Contains(stateJSON, "olumeClaim") {
 		return nil // Each refresh asks about all objects, and decoding them is slow.
 	}
@@ -107,16 +114,19 @@ func (m Mount) Uses(pvc object.ID) bool {
 	return m.PVC == pvc || (ok && m.rules.hasReplica(ordinal))
 }
 
+// ordinalOf returns the replica for which a PVC was created from the mount's template, and whether it was.
 func (m Mount) ordinalOf(pvc object.ID) (int, bool) {
 	ordinal, ok := ordinalIn(pvc.Name, strings.TrimSuffix(m.PVC.Name, "*"))
 	return ordinal, ok && m.IsTemplate() && pvc.Namespace == m.PVC.Namespace
 }
 
-// Assumed returns the PVCs of a mount for a user who cannot list them.
+// Assumed returns the PVCs of a mount for a user who cannot list them. For a template, these are the PVCs of the
+// replicas. A StatefulSet that is scaled to zero probably still has that of its first replica.
 func (m Mount) Assumed() (pvcs []object.ID) {
 	if !m.IsTemplate() {
 		return []object.ID{m.PVC}
 	}
+
 	first, end := m.rules.ordinals()
 	for ordinal := first; ordinal < max(end, first+1); ordinal++ {
 		pvc := m.PVC
@@ -126,14 +136,17 @@ func (m Mount) Assumed() (pvcs []object.ID) {
 	return pvcs
 }
 
+// listIndex matches the indexes in a JSON pointer.
 var listIndex = regexp.MustCompile(`/\d+`)
 
 // Printed returns the key of one of the mount's PVCs for a message. It hides the name if that may come from a
 // secret, because the state JSON of the workload has a mask in its place.
 func (m Mount) Printed(pvc, workload object.ID, stateJSON string) string {
 	if !m.Masked && MountsIn(workload, stateJSON).Cover(pvc) {
-		return pvc.String()
+		return pvc.String() // The state shows the name anyway.
 	}
+
+	// Look for a mask on the field with the name, or on a map or list around it, in any volume.
 	content, _ := object.DecodeCanonical(stateJSON) // An object that was never applied has no text.
 	for at, leaf := range jsonvalue.Leaves(content) {
 		if diff.IsHidden(leaf) && strings.HasPrefix(m.field, listIndex.ReplaceAllString(at.Pointer(), "")) {

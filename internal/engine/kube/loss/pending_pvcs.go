@@ -30,10 +30,12 @@ func AwaitsRestore(live *unstructured.Unstructured, manager string) bool {
 	if !isPending(live) {
 		return false
 	}
-	// Velero replaces the source of the manifest with its own, and then restores the former field managers.
-	managersAreTrue := live.GetLabels()[veleroRestoreLabel] == ""
+
+	// Velero replaces the source of the manifest with its own, and then restores the former field managers. So on its
+	// PVCs, a field that the provider manages proves nothing.
+	managersAreReliable := live.GetLabels()[veleroRestoreLabel] == ""
 	isSet := func(field string) bool { return jsonvalue.At(live.Object, "spec", field) != nil }
-	isApplied := func(field string) bool { return managersAreTrue && managesSpecField(live, manager, field) }
+	isApplied := func(field string) bool { return managersAreReliable && managesSpecField(live, manager, field) }
 	return slices.ContainsFunc(sourceFields, func(group []string) bool {
 		return slices.ContainsFunc(group, isSet) && !slices.ContainsFunc(group, isApplied)
 	})
@@ -55,10 +57,12 @@ func managesSpecField(live *unstructured.Unstructured, manager, field string) bo
 		if entry.Manager != manager || entry.FieldsV1 == nil {
 			return false
 		}
+
 		managed := fieldpath.NewSet()
 		if err := managed.FromJSON(entry.FieldsV1.GetRawReader()); err != nil {
 			return false
 		}
+
 		spec := managed.WithPrefix(fieldpath.FieldNameElement("spec"))
 		name := fieldpath.FieldNameElement(field)
 		return spec.Members.Has(name) || !spec.WithPrefix(name).Empty()

@@ -34,7 +34,7 @@ func HasRules(kind schema.GroupKind) bool {
 	return kind == object.StatefulSetKind || kind == object.VolumeKind
 }
 
-// Rules are the values of the fields that an object sets.
+// Rules are the values that an object has in the fields above: its replicas, and its policies for data.
 type Rules map[Field]string
 
 // RulesOf returns the rules of an object. They are never nil.
@@ -59,20 +59,22 @@ func (r Rules) Reclaims() bool { return r[ReclaimPolicy] == Delete || r[ReclaimP
 
 // ordinals returns the first ordinal of the replicas, and the one after the last.
 func (r Rules) ordinals() (first, end int) {
-	first, _ = strconv.Atoi(r[FirstOrdinal])
+	first, _ = strconv.Atoi(r[FirstOrdinal]) // Without the field, ordinals begin with 0.
 	replicas, err := strconv.Atoi(r[Replicas])
 	if err != nil {
-		replicas = 1
+		replicas = 1 // This is the default of Kubernetes.
 	}
 	return first, first + replicas
 }
 
+// hasReplica reports whether a StatefulSet asks for a replica with an ordinal.
 func (r Rules) hasReplica(ordinal int) bool {
 	first, end := r.ordinals()
 	return first <= ordinal && ordinal < end
 }
 
-// Keep changes an object so that writing it destroys no data.
+// Keep gives a StatefulSet or a PersistentVolume the policy Retain, so that writing it destroys no data. For a
+// StatefulSet, that is whenScaled, because whenDeleted has no effect on a write.
 func Keep(kind schema.GroupKind, content map[string]any) {
 	field := WhenScaled
 	if kind == object.VolumeKind {

@@ -37,6 +37,8 @@ func ScaleTarget(id ID, content map[string]any) ID {
 		value, _, _ := unstructured.NestedString(content, "spec", "scaleTargetRef", field)
 		return value
 	}
+
+	// KEDA lets a target omit its apiVersion and kind.
 	usual := autoscalers[id.GroupKind()]
 	apiVersion := cmp.Or(text("apiVersion"), usual.apiVersion)
 	kind := schema.FromAPIVersionAndKind(apiVersion, cmp.Or(text("kind"), usual.kind))

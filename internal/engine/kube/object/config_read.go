@@ -20,12 +20,14 @@ func IsConfig(id ID) bool {
 	return id.Group == "" && (id.Kind == "ConfigMap" || id.Kind == "Secret")
 }
 
-// ConfigReadBy returns what the containers of a pod read, from volumes and from their environment. pod is
-// the specification of the pod.
+// ConfigReadBy returns the ConfigMaps and Secrets that the spec of a pod reads, in its volumes and in the
+// environment of its containers.
 func ConfigReadBy(pod map[string]any) []ConfigRead {
 	var all []ConfigRead
+	// mounted is the name of the volume that note is called for; empty for variables.
 	var mounted string
-	note := func(parent map[string]any) { all = append(all, readingsIn(parent, mounted)...) }
+	note := func(parent map[string]any) { all = append(all, configReadsIn(parent, mounted)...) }
+
 	jsonvalue.EachMap(pod["volumes"], func(volume map[string]any) {
 		mounted, _ = volume["name"].(string)
 		note(volume)
@@ -33,6 +35,7 @@ func ConfigReadBy(pod map[string]any) []ConfigRead {
 			jsonvalue.EachMap(projected["sources"], note)
 		}
 	})
+
 	mounted = ""
 	for _, containers := range []string{"initContainers", "containers"} {
 		jsonvalue.EachMap(pod[containers], func(container map[string]any) {
@@ -53,8 +56,8 @@ var readBy = map[string]string{
 	"secret": "Secret", "secretRef": "Secret", "secretKeyRef": "Secret",
 }
 
-// readingsIn returns what a volume or a variable reads.
-func readingsIn(parent map[string]any, volume string) []ConfigRead {
+// configReadsIn returns what a volume or a variable reads.
+func configReadsIn(parent map[string]any, volume string) []ConfigRead {
 	var found []ConfigRead
 	for field, kind := range readBy {
 		from, ok := parent[field].(map[string]any)
@@ -62,7 +65,9 @@ func readingsIn(parent map[string]any, volume string) []ConfigRead {
 			continue
 		}
 		read := ConfigRead{Kind: kind, Volume: volume, Optional: from["optional"] == true}
-		read.Name, _ = cmp.Or(from["name"], from["secretName"]).(string)
+		read.Name, _ = cmp.Or(from["name"], from["secretName"]).(string) // Only a volume of type secret says secretName.
+
+		// A variable reads one key, and a volume may choose several.
 		if key, ok := from["key"].(string); ok {
 			read.Keys = []string{key}
 		}

@@ -5,8 +5,8 @@ import (
 	"unicode"
 )
 
-// Deceives reports whether a terminal would show a text differently from what it is: with parts
-// missing, or in another order.
+// Deceives reports whether a terminal would show a text differently from what it is. Control characters can hide parts
+// of it, and Unicode's bidirectional controls can reorder them. The line ends of Windows are harmless.
 func Deceives(text string) bool {
 	return strings.ContainsFunc(strings.ReplaceAll(text, "\r\n", "\n"), func(r rune) bool {
 		isControl := r != '\n' && r != '\t' && unicode.IsControl(r)

@@ -31,6 +31,7 @@ func Decode(origin Origin, text []byte) ([]Manifest, error) {
 	return manifests, errors.Join(problems...)
 }
 
+// decodeDocument returns the manifests of one YAML document. An empty one, such as null or {}, has none.
 func decodeDocument(where Origin, text []byte) ([]Manifest, error) {
 	value, err := decodeWith(uniqueToJSON, text)
 	if err != nil {
@@ -39,6 +40,7 @@ func decodeDocument(where Origin, text []byte) ([]Manifest, error) {
 	if value == nil {
 		return nil, nil
 	}
+
 	content, ok := value.(map[string]any)
 	if !ok {
 		return nil, &Error{Origin: where, Err: errors.New("the document is not a Kubernetes object (not a map)")}
@@ -61,12 +63,14 @@ func FromMap(where Origin, content map[string]any) ([]Manifest, error) {
 	if isList && strings.HasSuffix(obj.GetKind(), "List") {
 		return listItems(where, items)
 	}
-	if err := identifiable(obj); err != nil {
+
+	if err := checkIdentity(obj); err != nil {
 		return nil, &Error{ID: IDOf(obj), Origin: where, Err: err}
 	}
 	return []Manifest{{Object: obj, Origin: where}}, nil
 }
 
+// listItems returns the manifests in the items of a List, and the joined errors of the invalid items.
 func listItems(where Origin, items []any) ([]Manifest, error) {
 	var manifests []Manifest
 	var problems []error
@@ -87,9 +91,9 @@ func listItems(where Origin, items []any) ([]Manifest, error) {
 	return manifests, errors.Join(problems...)
 }
 
-// identifiable returns an error if an object lacks what server-side apply needs: apiVersion, kind
+// checkIdentity returns an error if an object lacks what server-side apply needs: apiVersion, kind
 // and a name.
-func identifiable(obj *unstructured.Unstructured) error {
+func checkIdentity(obj *unstructured.Unstructured) error {
 	for _, key := range []string{"apiVersion", "kind"} {
 		switch value := obj.Object[key].(type) {
 		case string:
@@ -102,25 +106,29 @@ func identifiable(obj *unstructured.Unstructured) error {
 			return fmt.Errorf("%s must be a string: quote it", key)
 		}
 	}
+
 	metadata, ok := obj.Object["metadata"].(map[string]any)
 	if !ok {
 		return errors.New("metadata is missing")
 	}
 	if name, ok := metadata["name"].(string); ok && name != "" {
-		return malformedMetadata(metadata)
+		return checkMetadata(metadata)
 	}
+
+	// The object has no usable name. Say why.
 	if _, ok := metadata["generateName"]; ok {
 		return errors.New("metadata.generateName is not supported: server-side apply requires metadata.name")
 	}
 	if metadata["name"] != nil && metadata["name"] != "" {
+		// YAML has read a name such as 123 as a number.
 		return errors.New("metadata.name must be a string: quote it")
 	}
 	return errors.New("metadata.name is missing")
 }
 
-// malformedMetadata returns an error if labels or annotations are not maps of strings. The
-// accessors of unstructured objects would silently drop them.
-func malformedMetadata(metadata map[string]any) error {
+// checkMetadata returns an error if labels or annotations are not maps of strings, or the namespace is no string.
+// The accessors of unstructured objects would silently drop them. Null is allowed, because templates often render it.
+func checkMetadata(metadata map[string]any) error {
 	for _, key := range []string{"labels", "annotations"} {
 		if metadata[key] == nil {
 			continue
@@ -135,6 +143,7 @@ func malformedMetadata(metadata map[string]any) error {
 			}
 		}
 	}
+
 	if ns := metadata["namespace"]; ns != nil {
 		if _, ok := ns.(string); !ok {
 			return errors.New("metadata.namespace must be a string: quote it")
@@ -143,7 +152,8 @@ func malformedMetadata(metadata map[string]any) error {
 	return nil
 }
 
-// misspelt returns a hint if the document has a key that looks like the missing one.
+// misspelt returns a hint if the document has a key that looks like the missing one, such as "Kind" or "piVersion".
+// Keys of one or two letters would match by chance.
 func misspelt(content map[string]any, want string) string {
 	for _, key := range slices.Sorted(maps.Keys(content)) {
 		resembles := strings.Contains(strings.ToLower(want), strings.ToLower(key)) || strings.EqualFold(key, want)

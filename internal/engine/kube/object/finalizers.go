@@ -10,6 +10,7 @@ import (
 // HasControllerFinalizer reports whether an object has a finalizer besides those of Kubernetes itself.
 func HasControllerFinalizer(live metav1.Object) bool {
 	return slices.ContainsFunc(live.GetFinalizers(), func(name string) bool {
+		// A finalizer is DOMAIN/NAME, such as kubernetes.io/pvc-protection, or only a name.
 		domain, _, _ := strings.Cut(name, "/")
 		return !slices.Contains(builtinFinalizers, domain)
 	})

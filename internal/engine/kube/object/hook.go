@@ -12,8 +12,9 @@ type Hook struct {
 	InWave bool
 	// Temporary means that the object is deleted after the last hook of its event.
 	Temporary bool
-	// InPlace means that the object is updated, although it has got the annotation for a recreation. Stored digests
-	// contain that annotation.
+	// InPlace means that the object is updated, although it has got the annotation for a recreation. That is for a
+	// ServiceAccount, whose recreation would invalidate the tokens of running pods. The annotation stays, because
+	// stored digests contain it.
 	InPlace bool
 	// SharesID means that another object of the chart has the same ID, and the entry in the inventory.
 	SharesID bool

@@ -32,10 +32,11 @@ func ParseID(text string) (ID, error) {
 	if len(parts) < 2 || len(parts) > 3 || parts[0] == "" {
 		return ID{}, fmt.Errorf("object id %q must have the form Kind.group/namespace/name", text)
 	}
+
 	kind, group, _ := strings.Cut(parts[0], ".")
 	id := ID{Group: group, Kind: kind, Name: parts[len(parts)-1]}
 	if len(parts) == 3 {
-		id.Namespace = parts[1]
+		id.Namespace = parts[1] // A cluster-scoped object has only two parts.
 	}
 	return id, nil
 }

@@ -36,11 +36,13 @@ func Normalise(obj *unstructured.Unstructured) error {
 		dropLastApplied(metadata)
 	}
 	dropNullTimestamps(obj.Object)
+
 	switch obj.GroupVersionKind().GroupKind().String() {
 	case "Secret":
 		return normaliseSecret(obj)
 	case "ConfigMap":
-		// The API server answers a number with 500, as if the request should be repeated.
+		// Refuse a number among the data here. The API server answers it with 500, as if the request should be
+		// repeated.
 		_, err := stringMap(obj.Object["data"], "data")
 		return err
 	case "ClusterRole.rbac.authorization.k8s.io":
@@ -58,12 +60,15 @@ func NormalisePatch(obj *unstructured.Unstructured) error {
 	if labels, has := jsonvalue.ValueAt(obj.Object, "/metadata/labels"); has && labels == nil {
 		return errors.New("a patch cannot remove all labels. Set each label to null, or leave out metadata.labels")
 	}
+
 	annotations := obj.GetAnnotations()
 	for _, key := range slices.Sorted(maps.Keys(annotations)) {
 		if annotations[key] == "null" {
 			return fmt.Errorf(`the patch sets the annotation %s to the string "null", which kustomize writes instead of null. To remove an annotation, use a source without kustomize`, key)
 		}
 	}
+
+	// Normalise turns the nulls in these maps into empty strings. So note them now, and put them back afterwards.
 	patterns := []string{"/metadata/labels/*", "/metadata/annotations/*", "/stringData/*"}
 	nulls := slices.DeleteFunc(jsonvalue.ExpandAll(obj.Object, patterns), func(pointer string) bool {
 		value, _ := jsonvalue.ValueAt(obj.Object, pointer)
@@ -72,7 +77,7 @@ func NormalisePatch(obj *unstructured.Unstructured) error {
 	err := Normalise(obj)
 	for _, pointer := range nulls {
 		if key, ok := strings.CutPrefix(pointer, "/stringData/"); ok {
-			pointer = "/data/" + key
+			pointer = "/data/" + key // Normalise has moved the key.
 		}
 		jsonvalue.SetValueAt(obj.Object, pointer, nil)
 	}
@@ -130,16 +135,19 @@ func dropNullTimestamps(value any) {
 	}
 }
 
+// normaliseSecret gives a Secret only the field data, in the base64 that the API server returns.
 func normaliseSecret(obj *unstructured.Unstructured) error {
 	data, err := stringMap(obj.Object["data"], "data")
 	if err != nil {
 		return err
 	}
+
 	for key, value := range data {
 		text, ok := value.(string)
 		if !ok {
-			continue
+			continue // A null stays as it is.
 		}
+		// Manifests often wrap long base64 over several lines.
 		compact := strings.NewReplacer("\n", "", "\r", "", " ", "").Replace(text)
 		raw, err := base64.StdEncoding.DecodeString(compact)
 		if err != nil {
@@ -147,6 +155,8 @@ func normaliseSecret(obj *unstructured.Unstructured) error {
 		}
 		data[key] = base64.StdEncoding.EncodeToString(raw)
 	}
+
+	// As in the API server, stringData wins over data.
 	plain, err := stringMap(obj.Object["stringData"], "stringData")
 	if err != nil {
 		return err

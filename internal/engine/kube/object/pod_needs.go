@@ -26,6 +26,7 @@ func NeededByPods(obj *unstructured.Unstructured) []ID {
 			ids = append(ids, ID{Kind: kind, Namespace: obj.GetNamespace(), Name: name})
 		}
 	}
+
 	pod := podSpecOf(obj)
 	for _, config := range ConfigReadBy(pod) {
 		ids = append(ids, ID{Kind: config.Kind, Namespace: obj.GetNamespace(), Name: config.Name})
@@ -36,6 +37,7 @@ func NeededByPods(obj *unstructured.Unstructured) []ID {
 		add(PVCKind.Kind, volume, "persistentVolumeClaim", "claimName")
 		add(SecretKind.Kind, volume, "csi", "nodePublishSecretRef", "name")
 		add(SecretKind.Kind, volume, "azureFile", "secretName")
+		// Many types of volumes, such as cephfs and iscsi, have a secretRef.
 		for driver := range volume {
 			add(SecretKind.Kind, volume, driver, "secretRef", "name")
 		}
@@ -55,6 +57,7 @@ func SecretReferences(obj *unstructured.Unstructured) (texts []string) {
 			texts = append(texts, id.Name)
 		}
 	}
+
 	for _, config := range ConfigReadBy(podSpecOf(obj)) {
 		if config.Kind == SecretKind.Kind {
 			texts = append(texts, config.Keys...)

@@ -14,7 +14,8 @@ import (
 )
 
 // PodTemplateAt returns the JSON pointer to the pod template in objects of a kind. For a Pod, it is empty. ok is
-// false if the kind is not a workload of Kubernetes.
+// false if the kind is not a workload of Kubernetes. The pointer is then the usual one, which many custom resources
+// have.
 func PodTemplateAt(kind schema.GroupKind) (pointer string, ok bool) {
 	switch {
 	case kind == PodKind:
@@ -22,6 +23,7 @@ func PodTemplateAt(kind schema.GroupKind) (pointer string, ok bool) {
 	case kind == cronJobKind:
 		return "/spec/jobTemplate/spec/template", true
 	}
+	// A ControllerRevision is in the group apps, but is no workload.
 	return "/spec/template", ControlsPods(kind) && kind.Kind != "ControllerRevision"
 }
 
@@ -33,6 +35,7 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 	if !ok || isIdle(obj) {
 		return nil
 	}
+
 	content := obj.Object
 	if pointer != "" {
 		value, _ := jsonvalue.ValueAt(obj.Object, pointer)
@@ -40,11 +43,12 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 	}
 	var template corev1.PodTemplateSpec
 	if content == nil {
-		return nil
+		return nil // The workload has no template.
 	}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, &template); err != nil {
-		return nil
+		return nil // The template is invalid, so no controller would create a pod from it.
 	}
+
 	pod := &corev1.Pod{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: PodKind.Kind}, Spec: template.Spec}
 	// A fixed name keeps the answers of the API server the same in every plan.
 	pod.Name = obj.GetName()
@@ -54,7 +58,9 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 	if kind != PodKind {
 		pod.Name += "-0" // Policies often make exceptions for names such as web-*.
 	}
-	// Policies often refuse pods without a controller.
+
+	// Policies often refuse pods without a controller. The pods of Deployments and CronJobs belong to an object in
+	// between.
 	controller := cmp.Or(map[string]string{"Deployment": "ReplicaSet", "CronJob": "Job"}[kind.Kind], kind.Kind)
 	pod.OwnerReferences = []metav1.OwnerReference{{
 		APIVersion: obj.GetAPIVersion(),
@@ -63,6 +69,8 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 		UID:        "00000000-0000-0000-0000-000000000000",
 		Controller: new(true),
 	}}
+
+	// A StatefulSet gives its pods a volume for each PVC template, which replaces a volume of the same name.
 	pvcTemplates, _ := jsonvalue.ValueAt(obj.Object, "/spec/volumeClaimTemplates")
 	jsonvalue.EachMap(pvcTemplates, func(pvc map[string]any) {
 		name, _, _ := unstructured.NestedString(pvc, "metadata", "name")
@@ -115,13 +123,15 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 			}
 		}
 	}
+
 	account := cmp.Or(pod.Spec.ServiceAccountName, pod.Spec.DeprecatedServiceAccount)
 	r.add(ID{Kind: accountKind.Kind, Namespace: pod.Namespace, Name: account})
 	r.add(ID{Group: "scheduling.k8s.io", Kind: "PriorityClass", Name: pod.Spec.PriorityClassName})
 	if class := pod.Spec.RuntimeClassName; class != nil {
 		r.add(ID{Group: "node.k8s.io", Kind: "RuntimeClass", Name: *class})
 	}
-	addReads("")
+	addReads("") // These are the environment variables.
+
 	mounted := map[string]bool{}
 	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
 		for _, mount := range container.VolumeMounts {
@@ -130,6 +140,7 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 	}
 	for _, volume := range pod.Spec.Volumes {
 		if pvc := volume.PersistentVolumeClaim; pvc != nil && pvc.ClaimName != pvcNameOf(pod, volume.Name) {
+			// The scheduler needs a PVC even if no container mounts it.
 			r.add(ID{Kind: PVCKind.Kind, Namespace: pod.Namespace, Name: pvc.ClaimName})
 		} else if mounted[volume.Name] {
 			addReads(volume.Name)
@@ -138,8 +149,11 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 	return r.all
 }
 
+// requirements collects the result of [RequiredBy].
 type requirements struct{ all []Requirement }
 
+// add adds an object, or further keys to one that is already required. An ID without a name comes from a field that the
+// pod does not set, and is skipped.
 func (r *requirements) add(id ID, keys ...string) {
 	if i := slices.IndexFunc(r.all, func(known Requirement) bool { return known.ID == id }); i >= 0 {
 		r.all[i].Keys = append(r.all[i].Keys, keys...)

@@ -56,9 +56,11 @@ func SecretPointers(obj *unstructured.Unstructured) []string {
 	if obj.GroupVersionKind().GroupKind() != SecretKind {
 		return nil
 	}
+
 	data, _ := obj.Object["data"].(map[string]any)
 	var pointers []string
 	for key, value := range data {
+		// In a patch, null removes the key, so it is no value to hide.
 		if value != nil || !isPatch(obj) {
 			pointers = append(pointers, "/data/"+jsonvalue.Escape(key))
 		}
@@ -67,7 +69,7 @@ func SecretPointers(obj *unstructured.Unstructured) []string {
 	return pointers
 }
 
-// isPatch reports whether null removes a key of a Secret, so that it is no value to hide.
+// isPatch reports whether an object has the update policy "patch", in an annotation with any prefix.
 func isPatch(obj *unstructured.Unstructured) bool {
 	for key, value := range obj.GetAnnotations() {
 		if strings.HasSuffix(key, "/update-policy") && strings.EqualFold(value, "patch") {

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// EncryptedFiles are the checksums of files that SOPS has encrypted, by the names of the files. A checksum is unique, so it
-// finds the Secret of a generator under any name, and misses one that an overlay has replaced.
+// EncryptedFiles are the checksums of files that SOPS has encrypted, by the names of the files. A checksum is
+// unique, so it finds the Secret of a generator under any name, and misses one that an overlay has replaced.
 type EncryptedFiles map[string]string
 
 // sopsChecksum matches the field "mac" of the metadata in YAML, JSON, dotenv and INI.

@@ -23,12 +23,13 @@ func ResolveScalar(text string) (value any, ok bool) {
 	return entries["key"], !isString
 }
 
-// OtherReading turns the string of a [Substituted.Text] into its number or boolean, or the reverse. ok is false if
-// the value is neither.
+// OtherReading returns the other type that a field with a [Substituted.Text] can have. For the text 8080, it turns the
+// string "8080" into the number, and the number into the string. ok is false if the value is neither of them.
 func OtherReading(value any, text string) (other any, ok bool) {
 	if text == "" {
-		return nil, false
+		return nil, false // The field has only one reading.
 	}
+
 	typed, _ := ResolveScalar(text)
 	if has, isString := value.(string); isString {
 		return typed, strings.TrimSpace(has) == text

@@ -15,23 +15,28 @@ import (
 // UTF8 decodes the text of a file by its byte order mark, and removes the mark. Damaged UTF-16 stays as
 // it is, so that parsers reject it. If all lines end in a carriage return, they get line feeds instead.
 func UTF8(text []byte) []byte {
-	text = withoutMark(text)
+	text = withoutByteOrderMark(text)
 	if bytes.IndexByte(text, '\n') < 0 && bytes.IndexByte(text, '\r') >= 0 {
+		// These are the line ends of the classic Mac OS.
 		return bytes.ReplaceAll(text, []byte("\r"), []byte("\n"))
 	}
 	return text
 }
 
-func withoutMark(text []byte) []byte {
+// withoutByteOrderMark returns a text in UTF-8, without its byte order mark. The mark is FE FF or FF FE for UTF-16,
+// as Windows PowerShell writes it, and EF BB BF for UTF-8.
+func withoutByteOrderMark(text []byte) []byte {
 	order := unicode.LittleEndian
 	switch {
 	case bytes.HasPrefix(text, []byte("\xfe\xff")):
 		order = unicode.BigEndian
 	case !bytes.HasPrefix(text, []byte("\xff\xfe")):
-		return bytes.TrimPrefix(text, []byte("\xef\xbb\xbf"))
+		return bytes.TrimPrefix(text, []byte("\xef\xbb\xbf")) // It is no UTF-16.
 	}
+
 	encoding := unicode.UTF16(order, unicode.IgnoreBOM)
 	decoded, err := encoding.NewDecoder().Bytes(text[2:])
+	// The decoder silently replaces damaged characters. Only encoding the result again reveals them.
 	again, _ := encoding.NewEncoder().Bytes(decoded)
 	if err != nil || !bytes.Equal(again, text[2:]) {
 		return text
@@ -46,6 +51,8 @@ func EncodeForState(content map[string]any) (string, error) {
 	if err != nil || norm.NFC.IsNormalString(text) {
 		return text, err
 	}
+
+	// JSON escapes a character as its UTF-16 units.
 	var escaped []byte
 	for _, unit := range utf16.Encode([]rune(text)) {
 		if unit < utf8.RuneSelf {

@@ -12,7 +12,7 @@ import (
 // StripCredentials returns a text without the credentials in its URLs.
 func StripCredentials(text string) string {
 	if !strings.Contains(text, "://") {
-		return text
+		return text // This only saves the time of the regular expression.
 	}
 	return addresses.ReplaceAllStringFunc(text, func(address string) string {
 		public, _ := splitAddress(address)
@@ -39,6 +39,8 @@ func splitAddress(address string) (public string, secrets []string) {
 	if err != nil {
 		return address, nil
 	}
+
+	// A short user name without a password, as in ssh://git@example.org, is no secret.
 	public = address
 	if user := parsed.User; user != nil {
 		password, hasPassword := user.Password()
@@ -49,10 +51,12 @@ func splitAddress(address string) (public string, secrets []string) {
 			secrets = append(secrets, user.Username())
 		}
 		if len(secrets) > 0 {
+			// Remove all before the "@". Cutting the text, instead of printing the parsed URL, keeps its spelling.
 			scheme, rest, _ := strings.Cut(public, "://")
 			public = scheme + "://" + rest[strings.LastIndex(beforePath(rest), "@")+1:]
 		}
 	}
+
 	head, query, hasQuery := strings.Cut(public, "?")
 	if !hasQuery {
 		return public, secrets
@@ -70,6 +74,7 @@ func splitAddress(address string) (public string, secrets []string) {
 		secrets = append(secrets, plain)
 		return true
 	})
+
 	if len(kept) > 0 {
 		head += "?" + strings.Join(kept, "&")
 	}
@@ -87,7 +92,7 @@ var addresses = regexp.MustCompile(`[A-Za-z][A-Za-z0-9+.-]*://[^\s"'<>|\\^` + "`
 var secretParameter = regexp.MustCompile(`(?i)token|secret|passw|pwd|credential|signature|^sig$|^se$|` +
 	`api-?_?key|access-?_?key|auth|^key$|^code$|^x-(amz|goog|oss|cos)-`)
 
-// longValue is the length from which the value of any other parameter is taken for a token.
+// longValue is the length from which a user name, or the value of any other parameter, can be taken for a token.
 const longValue = 20
 
 // beforePath returns the part of a URL, after its scheme, that names the server.

@@ -19,13 +19,15 @@ import (
 // instead of rounding them.
 func DecodeValue(text []byte) (any, error) { return decodeWith(yaml.YAMLToJSON, UTF8(text)) }
 
+// decodeWith checks and reads one document. toJSON converts the documents that are too unusual for [decodeSimple].
 func decodeWith(toJSON func([]byte) ([]byte, error), text []byte) (any, error) {
-	if err := containsNUL(text); err != nil {
+	if err := checkNoNUL(text); err != nil {
 		return nil, err
 	}
 	if err := CheckAliases(text); err != nil {
 		return nil, err
 	}
+
 	if value, ok := decodeSimple(text); ok {
 		return value, nil
 	}
@@ -46,7 +48,8 @@ func decodeAsJSON(toJSON func([]byte) ([]byte, error), text []byte) (any, error)
 	return exactNumbers(value, longNumbers(text))
 }
 
-func containsNUL(text []byte) error {
+// checkNoNUL returns an error if a text has a zero byte, as UTF-16 without a byte order mark does.
+func checkNoNUL(text []byte) error {
 	if before, _, ok := bytes.Cut(text, []byte{0}); ok {
 		line := bytes.Count(before, []byte("\n")) + 1
 		return fmt.Errorf("yaml: line %d: control characters are not allowed. Save the file as UTF-8", line)
@@ -60,11 +63,14 @@ func longNumbers(text []byte) map[float64]string {
 	const digitsOfInt64 = 19
 	var found map[float64]string
 	start := 0
+	// The loop goes one past the end, so that it also sees a number that ends the text.
 	for i := 0; i <= len(text); i++ {
 		isDigit := i < len(text) && text[i] >= '0' && text[i] <= '9'
 		if isDigit {
 			continue
 		}
+
+		// The digits from start end here.
 		if i-start >= digitsOfInt64 {
 			digits := string(text[start:i])
 			if f, err := strconv.ParseFloat(digits, 64); err == nil {
@@ -79,6 +85,7 @@ func longNumbers(text []byte) map[float64]string {
 	return found
 }
 
+// exactNumbers replaces each json.Number in a value by the result of [exactNumber], in place.
 func exactNumbers(value any, long map[float64]string) (any, error) {
 	var err error
 	switch v := value.(type) {
@@ -102,18 +109,23 @@ func exactNumbers(value any, long map[float64]string) (any, error) {
 	return value, nil
 }
 
+// exactNumber returns a number as an int64 if it is whole and fits, and otherwise as a float64. long is the result of
+// [longNumbers] for the document.
 func exactNumber(number json.Number, long map[float64]string) (any, error) {
 	if i, err := strconv.ParseInt(number.String(), 10, 64); err == nil {
 		return i, nil
 	}
+
 	f, err := number.Float64()
 	if err != nil || math.IsInf(f, 0) {
 		return nil, fmt.Errorf("number %s is out of range", number)
 	}
 	if f == math.Trunc(f) && math.Abs(f) < 1<<53 {
-		// Keep 1e3 and the like as an integer.
+		// Keep 1e3 and the like as an integer. Below 2^53, a float64 holds each whole number exactly.
 		return int64(f), nil
 	}
+
+	// The YAML reader may already have rounded a long whole number. Its digits in the document then differ.
 	digits, isLong := long[math.Abs(f)]
 	if isLong && strings.TrimPrefix(strconv.FormatFloat(f, 'f', -1, 64), "-") != digits {
 		return nil, fmt.Errorf("number %s does not fit into 64 bits: quote it", digits)

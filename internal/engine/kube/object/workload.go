@@ -40,6 +40,7 @@ func HasOutdatedPods(live map[string]any) bool {
 		pods, _, _ := unstructured.NestedInt64(live, "status", field)
 		return pods
 	}
+	// A DaemonSet has other names for these counts than a Deployment or a StatefulSet.
 	hasOutdatedReplicas := count("updatedReplicas") < count("replicas")
 	hasOutdatedDaemons := count("updatedNumberScheduled") < count("currentNumberScheduled")
 	return hasOutdatedReplicas || hasOutdatedDaemons
@@ -53,6 +54,7 @@ func OwnsPod(workload ID, uid types.UID, pod metav1.Object) bool {
 	case owner == nil:
 		return uid != "" && pod.GetUID() == uid // A single Pod is its own workload.
 	case workload.Kind == "Deployment":
+		// The pod belongs to a ReplicaSet, whose name is DEPLOYMENT-HASH. So this case comes before the UIDs.
 		templateHash := pod.GetLabels()[appsv1.DefaultDeploymentUniqueLabelKey]
 		return owner.Kind == "ReplicaSet" && owner.Name == workload.Name+"-"+templateHash
 	case uid != "":

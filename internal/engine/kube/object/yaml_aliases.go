@@ -11,33 +11,34 @@ import (
 // CheckAliases returns an error if the aliases of a YAML text would take much more memory than the
 // text itself. Invalid YAML passes: whoever parses it reports the error.
 //
-// The size of YAML aliases is checked before a text is parsed, wherever the provider itself reads
-// YAML. The YAML library counts values, but not what aliases expand to.
+// Call it before you decode a text. The YAML library counts values, but not the size that aliases expand to.
 func CheckAliases(text []byte) error {
-	// The parser also reads UTF-16, in which names look different.
+	// The parser also reads UTF-16, in which hasName would miss the names.
 	mayBeUTF16 := bytes.IndexByte(text, 0) >= 0
 	mayHaveAliases := mayBeUTF16 || (hasName(text, '&') && hasName(text, '*'))
 	if !mayHaveAliases {
 		return nil
 	}
+
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	for {
 		var document yaml.Node
 		if err := decoder.Decode(&document); err != nil {
 			return nil //nolint:nilerr // the end, or no YAML
 		}
-		sizes := expansion{most: 4*len(text) + maxMultiplied, known: map[*yaml.Node]int{}}
+		// The multiple of the text's length leaves room for a large document without any alias.
+		sizes := expansion{most: 4*len(text) + maxAliasGrowth, known: map[*yaml.Node]int{}}
 		if sizes.of(&document) > sizes.most {
-			return errMultiplied
+			return errAliasGrowth
 		}
 	}
 }
 
-var errMultiplied = fmt.Errorf("its YAML aliases (*name) expand to more than %d MiB: replace them with their content", maxMultiplied>>20)
+var errAliasGrowth = fmt.Errorf("its YAML aliases (*name) expand to more than %d MiB: replace them with their content", maxAliasGrowth>>20)
 
-// maxMultiplied is the number of bytes by which aliases may make a YAML text grow. Aliases of
+// maxAliasGrowth is the number of bytes by which aliases may make a YAML text grow. Aliases of
 // aliases multiply each other: a few hundred bytes can exhaust the memory of any machine.
-const maxMultiplied = 4 << 20
+const maxAliasGrowth = 4 << 20
 
 // hasName reports whether a text may have an anchor (&name) or an alias (*name). Texts without both
 // need no parsing.
@@ -59,11 +60,13 @@ var anchorName = regexp.MustCompile(`[\w-]`)
 
 // expansion computes the size of a document with its aliases replaced by what they stand for.
 type expansion struct {
+	// most is the largest allowed size.
 	most  int
 	known map[*yaml.Node]int // by what aliases stand for
 }
 
-// of returns the size of a node, or some number above most.
+// of returns the size of a node with its aliases expanded: the bytes of its values, and one for each node. Above
+// the limit, it stops counting.
 func (e expansion) of(node *yaml.Node) int {
 	if node.Kind == yaml.AliasNode {
 		node = node.Alias
@@ -74,6 +77,7 @@ func (e expansion) of(node *yaml.Node) int {
 	if size, ok := e.known[node]; ok {
 		return size
 	}
+
 	if node.Anchor != "" {
 		e.known[node] = e.most + 1 // a node that contains itself has no end
 	}
@@ -85,6 +89,8 @@ func (e expansion) of(node *yaml.Node) int {
 			break
 		}
 	}
+
+	// Only a node with an anchor can be reached again.
 	if node.Anchor != "" {
 		e.known[node] = size
 	}

@@ -20,6 +20,7 @@ func CheckEndMarks(text []byte) error {
 	return nil
 }
 
+// document is one YAML document of a file. number and line say where it begins, and count from 1.
 type document struct {
 	number int
 	line   int
@@ -29,7 +30,7 @@ type document struct {
 }
 
 // splitDocuments splits a YAML stream into its documents. Documents without content are left out,
-// but count in the numbers.
+// and get no number.
 func splitDocuments(text []byte) []document {
 	text = UTF8(text)
 	var docs []document
@@ -39,16 +40,19 @@ func splitDocuments(text []byte) []document {
 		lineNumber++
 		ends := isMarker(line, "...")
 		if ends || isMarker(line, "---") {
+			// A marker ends the current document, and the next one begins.
 			docs = appendDocument(docs, current)
 			number := current.number
 			if hasContent(current.text) {
 				number++
 			}
 			current = document{number: number, line: lineNumber, unmarked: ends}
+
 			if ends {
 				current.line++
 				continue
 			}
+			// Content can follow "---" on the same line. Spaces in the place of the marker keep its columns.
 			line = append([]byte("   "), line[3:]...)
 			if len(bytes.TrimSpace(line)) == 0 {
 				current.line++
@@ -86,7 +90,7 @@ func hasContent(text []byte) bool {
 }
 
 // absoluteLine changes the line numbers of a parse error so that they count from the start of the
-// file instead of the document.
+// file instead of the document. first is the line of the file on which the document begins.
 func absoluteLine(err error, first int) error {
 	if first <= 1 {
 		return err

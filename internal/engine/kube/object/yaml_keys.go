@@ -15,6 +15,8 @@ func uniqueToJSON(text []byte) ([]byte, error) {
 	if converted, err := kubeyaml.YAMLToJSONStrict(text); err == nil {
 		return converted, nil
 	}
+
+	// If the text is no valid YAML, the last conversion reports that.
 	var document yaml.Node
 	if err := yaml.Unmarshal(text, &document); err == nil {
 		if err := checkKeys(&document); err != nil {
@@ -29,6 +31,7 @@ func uniqueToJSON(text []byte) ([]byte, error) {
 func checkKeys(node *yaml.Node) error {
 	if node.Kind == yaml.MappingNode {
 		first := map[string]*yaml.Node{}
+		// The content of a map alternates between keys and values.
 		for i := 0; i+1 < len(node.Content); i += 2 {
 			key := node.Content[i]
 			value := node.Content[i+1]
@@ -40,6 +43,7 @@ func checkKeys(node *yaml.Node) error {
 			first[key.Value] = value
 		}
 	}
+
 	for _, inner := range node.Content {
 		if err := checkKeys(inner); err != nil {
 			return err

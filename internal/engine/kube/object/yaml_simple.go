@@ -21,15 +21,18 @@ func decodeSimple(text []byte) (any, bool) {
 // maxSimpleDepth leaves very deep documents to the limits of the JSON decoder.
 const maxSimpleDepth = 1000
 
+// simpleValue converts parsed YAML to the types of unstructured objects. ok is false if the way through JSON could give
+// another result.
 func simpleValue(parsed any, depth int) (value any, ok bool) {
 	switch v := parsed.(type) {
 	case nil, bool:
 		return parsed, true
 	case string:
-		return parsed, utf8.ValidString(v)
+		return parsed, utf8.ValidString(v) // JSON replaces invalid bytes, as from a !!binary value.
 	case int:
 		return int64(v), true
 	case float64:
+		// Through JSON, a whole number such as 1.0 becomes an integer. Infinity and NaN are errors there.
 		return parsed, v != math.Trunc(v) && !math.IsNaN(v)
 	case []any:
 		items := make([]any, len(v))
@@ -45,6 +48,7 @@ func simpleValue(parsed any, depth int) (value any, ok bool) {
 		for key, item := range v {
 			name, isText := key.(string)
 			entries[name], ok = simpleValue(item, depth+1)
+			// JSON turns a key such as 80 or true into a string.
 			if !ok || !isText || !utf8.ValidString(name) {
 				return nil, false
 			}

@@ -20,7 +20,11 @@ type ByProduct struct {
 
 var byProducts = []ByProduct{
 	{kind: schema.GroupKind{Group: "argoproj.io", Kind: "AppProject"}, name: "default", Manager: "argocd-server"},
-	{kind: schema.GroupKind{Group: "source.toolkit.fluxcd.io", Kind: "HelmChart"}, Manager: "helm-controller", Sources: releasesOfChart},
+	{
+		kind:    schema.GroupKind{Group: "source.toolkit.fluxcd.io", Kind: "HelmChart"},
+		Manager: "helm-controller",
+		Sources: releasesOfChart,
+	},
 }
 
 // ByProductOf returns the known by-product that has the kind and the name of an object.
@@ -33,11 +37,17 @@ func ByProductOf(id object.ID) (ByProduct, bool) {
 	return ByProduct{}, false
 }
 
-// releasesOfChart returns the HelmReleases that fit a HelmChart, which Flux names NAMESPACE-NAME.
+// releasesOfChart returns the HelmReleases that fit a HelmChart, which Flux names NAMESPACE-NAME. Both parts can
+// contain hyphens, so each hyphen gives one candidate.
 func releasesOfChart(name string) (releases []object.ID) {
 	for i, letter := range name {
 		if letter == '-' {
-			releases = append(releases, object.ID{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease", Namespace: name[:i], Name: name[i+1:]})
+			releases = append(releases, object.ID{
+				Group:     "helm.toolkit.fluxcd.io",
+				Kind:      "HelmRelease",
+				Namespace: name[:i],
+				Name:      name[i+1:],
+			})
 		}
 	}
 	return releases

@@ -25,7 +25,8 @@ type Node struct {
 	Defines schema.GroupKind
 }
 
-// Turn is a place in the order. Objects with the same turn can be handled in parallel.
+// Turn is a place in the order. Objects with the same turn can be handled in parallel. Rank is that of a kind, and Step
+// orders the objects within a rank that have to wait for each other.
 type Turn struct{ Rank, Step int }
 
 // Compare orders turns.
@@ -44,9 +45,11 @@ func Turns(nodes []Node) map[object.ID]Turn {
 	}
 	for _, node := range nodes {
 		if slices.ContainsFunc(node.DependsOn, hasNode) {
+			// Step 0 is for the objects of this rank that depend on nothing.
 			earliest[node.ID] = Turn{node.Rank, 1}
 		}
 	}
+
 	return turnsOf(nodes, earliest, predecessors(nodes))
 }
 
@@ -72,19 +75,23 @@ func earliestTurns(nodes []Node) map[object.ID]Turn {
 	return turns
 }
 
-// turnsOf returns the turns of objects that have their turn after others.
+// turnsOf returns the turn of each object: its earliest one, or else the step after the last object that it must
+// follow. after lists these objects for each one.
 func turnsOf(nodes []Node, earliest map[object.ID]Turn, after map[object.ID][]object.ID) map[object.ID]Turn {
 	turns := make(map[object.ID]Turn, len(earliest))
 	visiting := map[object.ID]bool{}
+
 	var turnOf func(id object.ID) Turn
 	turnOf = func(id object.ID) Turn {
 		if turn, known := turns[id]; known {
 			return turn
 		}
+
 		visiting[id] = true
 		turn := earliest[id]
 		for _, earlier := range after[id] {
-			// The plan has refused cycles. Without this check a damaged record would end the process.
+			// Skip an object without a node, and one that would close a cycle. The plan has refused cycles, but
+			// without this check a damaged record would end the process.
 			if _, exists := earliest[earlier]; !exists || visiting[earlier] {
 				continue
 			}
@@ -92,10 +99,12 @@ func turnsOf(nodes []Node, earliest map[object.ID]Turn, after map[object.ID][]ob
 				turn = Turn{first.Rank, first.Step + 1}
 			}
 		}
+
 		delete(visiting, id)
 		turns[id] = turn
 		return turn
 	}
+
 	for _, node := range nodes {
 		turnOf(node.ID)
 	}
@@ -108,6 +117,8 @@ func Cycle(nodes []Node) []object.ID {
 	needs := predecessors(nodes)
 	done := map[object.ID]bool{}
 	var path []object.ID
+
+	// follow searches depth first. path leads to the current object, and done has those that lead to no cycle.
 	var follow func(id object.ID) []object.ID
 	follow = func(id object.ID) []object.ID {
 		if i := slices.Index(path, id); i >= 0 {
@@ -116,6 +127,7 @@ func Cycle(nodes []Node) []object.ID {
 		if done[id] {
 			return nil
 		}
+
 		path = append(path, id)
 		for _, next := range needs[id] {
 			if cycle := follow(next); cycle != nil {
@@ -126,6 +138,7 @@ func Cycle(nodes []Node) []object.ID {
 		done[id] = true
 		return nil
 	}
+
 	for _, node := range nodes {
 		if cycle := follow(node.ID); cycle != nil {
 			return cycle
@@ -135,7 +148,7 @@ func Cycle(nodes []Node) []object.ID {
 }
 
 // predecessors returns, for each object, the objects that it needs: those that it depends on, and
-// its Namespace and type. It returns nothing if no object depends on another one, because the order
+// its Namespace, CRD or APIService. It returns nothing if no object depends on another one, because the order
 // of the kinds is sufficient then.
 func predecessors(nodes []Node) map[object.ID][]object.ID {
 	if !slices.ContainsFunc(nodes, func(node Node) bool { return len(node.DependsOn) > 0 }) {
@@ -150,6 +163,7 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 			cascadeRoots = append(cascadeRoots, node)
 		}
 	}
+
 	needs := make(map[object.ID][]object.ID, len(nodes))
 	for _, node := range nodes {
 		needs[node.ID] = slices.Clone(node.DependsOn)
@@ -162,6 +176,7 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 	for _, cascadeRoot := range cascadeRoots {
 		definesUnknownKind := cascadeRoot.Defines.Group != "" && cascadeRoot.Defines.Kind == ""
 		if definesUnknownKind {
+			// For example, ignore_fields has masked the spec of a CRD. Its name still tells the group.
 			addPossibleInstances(needs, nodes, cascadeRoot)
 		}
 	}
@@ -171,6 +186,7 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 // addPossibleInstances lets the objects of a group need a CRD whose kind is unknown. It leaves out the objects that
 // the CRD itself needs: these cannot be its instances, and would close a cycle.
 func addPossibleInstances(needs map[object.ID][]object.ID, nodes []Node, cascadeRoot Node) {
+	// Collect what the CRD needs, directly or through other objects.
 	neededByCRD := sets.New(cascadeRoot.ID)
 	for queue := []object.ID{cascadeRoot.ID}; len(queue) > 0; queue = queue[1:] {
 		for _, id := range needs[queue[0]] {
@@ -195,7 +211,7 @@ func livesIn(id object.ID, cascadeRoot Node) bool {
 	case object.NamespaceKind:
 		return id.Namespace == cascadeRoot.ID.Name
 	case object.APIServiceKind:
-		_, group, _ := strings.Cut(cascadeRoot.ID.Name, ".")
+		_, group, _ := strings.Cut(cascadeRoot.ID.Name, ".") // The name of an APIService is VERSION.GROUP.
 		return id.Group == group
 	}
 	return id.GroupKind() == cascadeRoot.Defines

@@ -16,8 +16,9 @@ import (
 // leaves out the fields that others have set since. undo may be nil.
 func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[string]any, error) {
 	if undo == nil || undo.UID != live.GetUID() {
-		return nil, nil
+		return nil, nil // The object was never patched, or has been recreated since.
 	}
+
 	ownEntries := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager != manager
 	})
@@ -25,6 +26,7 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 	if err != nil {
 		return nil, err
 	}
+
 	var paths []fieldpath.Path
 	for _, field := range undo.Fields {
 		path, err := field.path()
@@ -41,6 +43,8 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 	if len(paths) == 0 {
 		return nil, nil
 	}
+
+	// Add the fields that say which object the patch is about. A cluster-scoped object has no namespace.
 	for path := range fields.Identity.Leaves().All() {
 		if _, exists := fields.At(live.Object, path); exists {
 			paths = append(paths, path.Copy())
@@ -54,16 +58,19 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 // item keeps its keys.
 func pick(value any, paths []fieldpath.Path) any {
 	if slices.ContainsFunc(paths, func(path fieldpath.Path) bool { return len(path) == 0 }) {
-		return runtime.DeepCopyJSONValue(value)
+		return runtime.DeepCopyJSONValue(value) // A path ends here, and so selects the whole value.
 	}
 	if paths[0][0].FieldName == nil {
+		// The paths continue with list items. They all lead into the same value, so the first one tells.
 		list, _ := value.([]any)
 		return pickItems(list, paths)
 	}
+
 	below := map[string][]fieldpath.Path{}
 	for _, path := range paths {
 		below[*path[0].FieldName] = append(below[*path[0].FieldName], path[1:])
 	}
+
 	entries, _ := value.(map[string]any)
 	picked := map[string]any{}
 	for name, rest := range below {
@@ -72,6 +79,7 @@ func pick(value any, paths []fieldpath.Path) any {
 	return picked
 }
 
+// pickItems is [pick] for a list. It leaves out the items that no path leads to.
 func pickItems(list []any, paths []fieldpath.Path) []any {
 	picked := []any{}
 	for _, item := range list {
@@ -82,6 +90,7 @@ func pickItems(list []any, paths []fieldpath.Path) []any {
 			}
 			rest = append(rest, path[1:])
 			if path[0].Key != nil {
+				// Without its keys, such as the name of a variable, the item could not be merged.
 				for _, key := range *path[0].Key {
 					rest = append(rest, fieldpath.MakePathOrDie(key.Name))
 				}

@@ -23,11 +23,12 @@ import (
 
 // Undo is what a component needs to take back its patch. It can contain secret values.
 type Undo struct {
-	// UID identifies the patched object. Its successor has no field of the patch.
+	// UID identifies the patched object. A newer object with the same name has no field of the patch.
 	UID types.UID `json:"uid"`
 	// Content is the patch itself. Only records up to format 8 have it, and their migration removes it.
 	Content json.RawMessage `json:"content,omitempty"`
-	Fields  []Field         `json:"fields,omitempty"`
+	// Fields are those that the patch sets or removes, with their former values.
+	Fields []Field `json:"fields,omitempty"`
 }
 
 // Field is a field that a patch sets or removes, as it was before.
@@ -70,13 +71,20 @@ type Result struct {
 var errAmbiguous = errors.New("a patched list item, such as an environment variable, occurs twice in the object, so the patch could " +
 	"not be reverted. Remove the duplicate from the object first")
 
-// Change takes back the previous patch of a manager, and applies the next one. previous may be nil.
+// Change computes a live object with the next patch of a field manager in the place of its previous one. previous is
+// nil for the first patch, and the zero Patch only takes back the previous one.
 func Change(live *unstructured.Unstructured, manager string, previous *Undo, next Patch) (Result, error) {
-	r := Result{manager: manager, patchedFields: cmp.Or(next.Fields, fieldpath.NewSet()), Undo: &Undo{UID: live.GetUID()}}
+	r := Result{
+		manager:       manager,
+		patchedFields: cmp.Or(next.Fields, fieldpath.NewSet()),
+		Undo:          &Undo{UID: live.GetUID()},
+	}
 	base, restored, err := restore(live, manager, previous)
 	if err != nil {
 		return r, err
 	}
+
+	// Note what each field was without any patch of this manager, so that the next patch can be taken back, too.
 	for path := range r.patchedFields.All() {
 		if fields.IsAmbiguous(base.Object, path) {
 			return r, errAmbiguous
@@ -89,15 +97,19 @@ func Change(live *unstructured.Unstructured, manager string, previous *Undo, nex
 		field.Removes = asked == nil
 		r.Undo.Fields = append(r.Undo.Fields, field)
 	}
+
+	// The fields that only the previous patch had go back to their former managers.
 	r.returned = slices.DeleteFunc(restored, func(old Field) bool {
 		return slices.ContainsFunc(r.Undo.Fields, func(field Field) bool { return slices.Equal(field.Path, old.Path) })
 	})
+
 	if next.Content != nil {
 		base.Object, err = next.ApplyTo(base.Object)
 		if err != nil {
 			return r, err
 		}
 	}
+
 	r.Pending = &Undo{UID: r.Undo.UID, Fields: slices.Concat(r.returned, r.Undo.Fields)}
 	r.Object = base
 	r.Object.SetManagedFields(live.GetManagedFields())
@@ -110,10 +122,12 @@ func (p Patch) ApplyTo(obj map[string]any) (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	// The merge can share maps with its inputs, and the loop changes the result in place.
 	merged = runtime.DeepCopyJSON(merged)
 	for path := range p.Fields.All() {
 		if asked, _ := fields.At(p.Content, path); asked == nil {
-			fields.Remove(merged, path)
+			fields.Remove(merged, path) // A null in the patch removes the field.
 		}
 		keepOrder(merged, obj, path)
 	}
@@ -125,8 +139,10 @@ func (p Patch) ApplyTo(obj map[string]any) (map[string]any, error) {
 func keepOrder(merged, before map[string]any, path fieldpath.Path) {
 	for i, element := range path {
 		if element.FieldName != nil {
-			continue
+			continue // Only an element that selects a list item has a list above it.
 		}
+
+		// An item is recognised by its keys, such as the name of a variable. In a set, it is recognised by its value.
 		identity := func(item any) string {
 			entries, _ := item.(map[string]any)
 			if element.Key == nil {
@@ -138,10 +154,12 @@ func keepOrder(merged, before map[string]any, path fieldpath.Path) {
 			}
 			return text.String()
 		}
+
 		was, _ := fields.At(before, path[:i])
 		is, _ := fields.At(merged, path[:i])
 		former, _ := was.([]any)
 		items, _ := is.([]any)
+
 		ordered := make([]any, 0, len(items))
 		rest := slices.Clone(items)
 		for _, old := range former {
@@ -151,6 +169,7 @@ func keepOrder(merged, before map[string]any, path fieldpath.Path) {
 				rest = slices.Delete(rest, at, at+1)
 			}
 		}
+		// items is the list inside of merged, so this reorders it in place.
 		copy(items, append(ordered, rest...))
 	}
 }
@@ -158,10 +177,12 @@ func keepOrder(merged, before map[string]any, path fieldpath.Path) {
 // Managers returns the managers that an object should have after the write, from those that it has. The
 // patch manages all of its fields, even unchanged and removed ones, so that other components notice them.
 func (r Result) Managers(written *unstructured.Unstructured) ([]metav1.ManagedFieldsEntry, error) {
-	entries, err := giveBack(without(written.GetManagedFields(), r.manager), r.returned)
+	entries, err := restoreManagers(withoutManager(written.GetManagedFields(), r.manager), r.returned)
 	if err != nil || r.patchedFields.Empty() {
+		// Without patched fields, as when the patch is only taken back, its manager gets no entry.
 		return entries, err
 	}
+
 	own := metav1.ManagedFieldsEntry{
 		Manager:    r.manager,
 		Operation:  metav1.ManagedFieldsOperationApply,
@@ -171,14 +192,18 @@ func (r Result) Managers(written *unstructured.Unstructured) ([]metav1.ManagedFi
 	return append(entries, cluster.WithFields(own, r.patchedFields)), nil
 }
 
-// FieldsOf returns those of the leaves of a patch that it sets or removes. The keys of a list item only lead
-// to its other fields, and an empty map adds nothing to an existing one. live may be nil.
+// FieldsOf returns the fields that a patch sets or removes. leaves are all fields of its content that have no fields
+// below them, and live is the patched object, which may be nil.
 func FieldsOf(content map[string]any, leaves *fieldpath.Set, live map[string]any) *fieldpath.Set {
 	values := fields.Filter(leaves, func(path fieldpath.Path) bool { return !isKey(path) })
 	return fields.Filter(leaves.Difference(fields.Identity), func(path fieldpath.Path) bool {
 		if isKey(path) {
+			// A key, such as the name of a container, only leads to the other fields of its item. It counts if there
+			// are none.
 			return !fields.Reaches(values, path[:len(path)-1])
 		}
+
+		// An empty map adds nothing to an existing one.
 		asked, _ := fields.At(content, path)
 		entries, isMap := asked.(map[string]any)
 		isEmptyMap := isMap && len(entries) == 0
@@ -187,11 +212,12 @@ func FieldsOf(content map[string]any, leaves *fieldpath.Set, live map[string]any
 	})
 }
 
-// isKey reports whether a field identifies its list item.
+// isKey reports whether a field identifies its list item, as "name" does in .containers[name="app"].name.
 func isKey(path fieldpath.Path) bool {
 	if len(path) < 2 {
 		return false
 	}
+
 	item := path[len(path)-2]
 	field := path[len(path)-1]
 	if item.Key == nil || field.FieldName == nil {
@@ -200,15 +226,19 @@ func isKey(path fieldpath.Path) bool {
 	return slices.ContainsFunc(*item.Key, func(key value.Field) bool { return key.Name == *field.FieldName })
 }
 
-// Overlap returns the fields of a patch that others set, too. That includes the content of a removed map.
+// Overlap returns the fields of a patch that the patches of others set, too. That includes the content of a removed
+// map.
 func Overlap(own, others *fieldpath.Set) *fieldpath.Set {
 	leaves := others.Leaves()
 	return fields.Filter(own, func(path fieldpath.Path) bool {
+		// The others set or remove a whole map or list around the field.
 		for end := 1; end < len(path); end++ {
 			if leaves.Has(path[:end]) {
 				return true
 			}
 		}
+
+		// They have the field, or one below it. A key is no conflict: two patches may both name the same container.
 		return !isKey(path) && fields.Reaches(leaves, path)
 	})
 }

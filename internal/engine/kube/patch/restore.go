@@ -14,7 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
-// capture returns a field as it is in an object.
+// capture returns what is needed to restore a field of an object: how much of its path exists, its value, and its
+// managers.
 func capture(obj *unstructured.Unstructured, path fieldpath.Path) (field Field, err error) {
 	for i, element := range path {
 		text, err := fieldpath.SerializePathElement(element)
@@ -26,9 +27,10 @@ func capture(obj *unstructured.Unstructured, path fieldpath.Path) (field Field, 
 			field.Existed = i + 1
 		}
 	}
+
 	former, exists := fields.At(obj.Object, path)
 	if !exists {
-		return field, nil
+		return field, nil // The patch adds the field, so there is no former value.
 	}
 	for _, entry := range obj.GetManagedFields() {
 		all, err := cluster.FieldsOf(entry)
@@ -44,6 +46,7 @@ func capture(obj *unstructured.Unstructured, path fieldpath.Path) (field Field, 
 	return field, err
 }
 
+// path parses the stored path of the field.
 func (f Field) path() (fieldpath.Path, error) {
 	path := make(fieldpath.Path, len(f.Path))
 	for i, text := range f.Path {
@@ -58,37 +61,43 @@ func (f Field) path() (fieldpath.Path, error) {
 
 // restore returns a copy of a live object without the patch of a manager, and the fields that it has
 // restored. A field that others have set in the meantime keeps their value.
-func restore(live *unstructured.Unstructured, manager string, undo *Undo) (_ *unstructured.Unstructured, restored []Field, _ error) {
+func restore(
+	live *unstructured.Unstructured, manager string, undo *Undo,
+) (_ *unstructured.Unstructured, restored []Field, _ error) {
 	base := live.DeepCopy()
-	entries := without(live.GetManagedFields(), manager)
+	entries := withoutManager(live.GetManagedFields(), manager)
 	managed, errAll := cluster.FieldsOf(live.GetManagedFields()...)
 	others, errOthers := cluster.FieldsOf(entries...)
 	if err := errors.Join(errAll, errOthers); err != nil {
 		return nil, nil, err
 	}
+
 	if undo == nil || undo.UID != live.GetUID() {
-		undo = &Undo{}
+		undo = &Undo{} // The object was never patched, or has been recreated since.
 	}
 	for _, field := range undo.Fields {
 		path, err := field.path()
 		if err != nil {
 			return nil, nil, err
 		}
+
 		_, exists := fields.At(live.Object, path)
 		stillRemoved := field.Removes && !exists
 		mayBePatched := fields.Reaches(managed, path) || stillRemoved
 		if !mayBePatched {
-			continue
+			continue // Nobody manages the field any more, as after somebody has deleted it.
 		}
 		if exists && fields.Reaches(others, path) {
-			continue
+			continue // Others manage the field now.
 		}
+
 		if err := field.restoreIn(base.Object, path, others); err != nil {
 			return nil, nil, err
 		}
 		restored = append(restored, field)
 	}
-	entries, err := giveBack(entries, restored)
+
+	entries, err := restoreManagers(entries, restored)
 	base.SetManagedFields(entries)
 	return base, restored, err
 }
@@ -104,6 +113,8 @@ func (f Field) restoreIn(content map[string]any, path fieldpath.Path, others *fi
 		fields.Put(content, path, former)
 		return nil
 	}
+
+	// The patch has added the field. Remove the outermost part of the path that is new, and has no field of others.
 	end := f.Existed + 1
 	for end < len(path) && fields.Reaches(others, path[:end]) {
 		end++
@@ -112,22 +123,24 @@ func (f Field) restoreIn(content map[string]any, path fieldpath.Path, others *fi
 	return nil
 }
 
-// without returns the entries of all managers but one.
-func without(entries []metav1.ManagedFieldsEntry, manager string) []metav1.ManagedFieldsEntry {
+// withoutManager returns the entries of all managers but one.
+func withoutManager(entries []metav1.ManagedFieldsEntry, manager string) []metav1.ManagedFieldsEntry {
 	return slices.DeleteFunc(entries, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == manager })
 }
 
-// giveBack returns the entries with the former managers of restored fields.
-func giveBack(entries []metav1.ManagedFieldsEntry, restored []Field) ([]metav1.ManagedFieldsEntry, error) {
+// restoreManagers returns the entries of managedFields in which the former managers have their restored fields again.
+func restoreManagers(entries []metav1.ManagedFieldsEntry, restored []Field) ([]metav1.ManagedFieldsEntry, error) {
 	for _, field := range restored {
 		for _, former := range field.Managers {
 			at := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
 				return cluster.IsSameManager(entry, former)
 			})
 			if at < 0 {
+				// The manager has no entry any more, as when the patch has taken its only field.
 				entries = append(entries, former)
 				continue
 			}
+
 			all, err := cluster.FieldsOf(entries[at], former)
 			if err != nil {
 				return nil, err

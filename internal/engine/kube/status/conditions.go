@@ -18,10 +18,13 @@ func Conditions(obj *unstructured.Unstructured) []ConditionState {
 	return all
 }
 
+// conditionIn reads one entry of status.conditions. Fields that are missing or have another type are zero.
 func conditionIn(entry any) ConditionState {
 	fields, _ := entry.(map[string]any)
 	text := func(key string) string { value, _ := fields[key].(string); return value }
 	generation, _ := fields["observedGeneration"].(int64)
+
+	// Only some kinds, such as Deployments, have lastUpdateTime.
 	updated, err := time.Parse(time.RFC3339, text("lastUpdateTime"))
 	if err != nil {
 		updated, _ = time.Parse(time.RFC3339, text("lastTransitionTime"))
@@ -38,6 +41,7 @@ func withoutRepeats(entries []any) []any {
 		if _, ok := entry.(map[string]any); !ok {
 			continue
 		}
+
 		c := conditionIn(entry)
 		if i, repeated := index[c.Type]; !repeated {
 			index[c.Type] = len(kept)
@@ -59,7 +63,7 @@ func Condition(obj *unstructured.Unstructured, name string) (ConditionState, boo
 	return ConditionState{}, false
 }
 
-// UnreadySince returns since when an object has said that it is not ready; zero if it does not.
+// UnreadySince returns since when an object has said that it is not ready or available; zero if it does not.
 func UnreadySince(obj *unstructured.Unstructured) time.Time {
 	for _, name := range []string{"Ready", "Available"} {
 		if condition, ok := Condition(obj, name); ok && condition.Status != "True" {

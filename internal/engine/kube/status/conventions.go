@@ -10,15 +10,19 @@ import (
 // phaseFields are the fields of a status that describe the object in a word.
 var phaseFields = []string{"phase", "state", "status", "health", "currentPhase", "currentState", "currentStatus"}
 
-// byConventions returns the first general rule that objects to a custom resource.
+// byConventions returns why a custom resource is not ready, by the first general rule that says so. The rules look at
+// its conditions, then at its phase, and then at flags such as status.ready.
 //
-// The general rules follow conventions that many operators share. They name no operator.
+// The general rules follow conventions that many operators share. They name no operator. For the words that they
+// know, see words.go.
 func byConventions(obj *unstructured.Unstructured) notReadyReason {
 	if replicas, found, _ := unstructured.NestedInt64(obj.Object, "spec", "replicas"); found && replicas == 0 {
 		// Without pods, many operators say that the object is not available.
 		return notReadyReason{}
 	}
-	conditions := current(obj)
+
+	conditions := currentConditions(obj)
+	// confirmed means that a condition such as Ready is true. For settled, a phase such as Running suffices, too.
 	confirmed := slices.ContainsFunc(conditions, func(c ConditionState) bool { return c.Status == "True" && nameOf(c.Type).is(summaries) })
 	settled := confirmed || phaseThat(obj, func(phase name) bool { return phase.is(goals) }) != ""
 	for _, c := range conditions {
@@ -30,11 +34,14 @@ func byConventions(obj *unstructured.Unstructured) notReadyReason {
 		// Other fields often describe something else, such as the result of a check.
 		return notReadyReason{}
 	}
+
+	// A phase such as Failed or Provisioning.
 	isUnready := func(phase name) bool { return phase.isTrouble() || phase.beginsWith(activities) }
 	if field := phaseThat(obj, isUnready); field != "" {
 		message := fmt.Sprintf("status.%s is %s", field, statusText(obj, field))
 		return notReadyReason{"the general rule for phases", withOperatorMessage(obj, message)}
 	}
+
 	for _, field := range []string{"ready", "healthy"} {
 		if value, found, _ := unstructured.NestedBool(obj.Object, "status", field); found && !value {
 			return notReadyReason{"the general rule for flags", withOperatorMessage(obj, "status."+field+" is false")}
@@ -43,7 +50,8 @@ func byConventions(obj *unstructured.Unstructured) notReadyReason {
 	return notReadyReason{}
 }
 
-// contradicts reports whether a condition makes an object unready, whatever else its status says.
+// contradicts reports whether a condition makes an object unready, whatever else its status says. For example, Synced
+// is false although Ready is still true.
 func contradicts(c ConditionState) bool {
 	lacksEssential := nameOf(c.Type).is(essentials) && c.Status != "True"
 	isDegraded := c.Type == "Degraded" && c.Status == "True"
@@ -54,8 +62,8 @@ func contradicts(c ConditionState) bool {
 // Only a whole name counts. One such as BackupFailed is about a part, which the object may not need.
 func reportsTrouble(c ConditionState) bool { return c.Status == "True" && nameOf(c.Type).is(troubles) }
 
-// byGeneration objects to conditions that describe a former spec. Operators only renew the conditions
-// that they evaluate. So Ready counts or, without it, the latest one.
+// byGeneration returns a reason if the conditions of an object describe a former spec. Operators only renew the
+// conditions that they evaluate. So Ready counts or, if that names no generation, the condition with the latest one.
 func byGeneration(obj *unstructured.Unstructured) notReadyReason {
 	var latest ConditionState
 	for _, c := range Conditions(obj) {
@@ -67,6 +75,7 @@ func byGeneration(obj *unstructured.Unstructured) notReadyReason {
 			latest = c
 		}
 	}
+
 	if !latest.isBefore(obj.GetGeneration()) {
 		return notReadyReason{}
 	}
@@ -75,24 +84,26 @@ func byGeneration(obj *unstructured.Unstructured) notReadyReason {
 	return notReadyReason{"the general rule for generations", message}
 }
 
-// current returns the conditions of an object, except for those that are left from a former spec.
-func current(obj *unstructured.Unstructured) []ConditionState {
+// currentConditions returns the conditions of an object, except for those that are left from a former spec.
+func currentConditions(obj *unstructured.Unstructured) []ConditionState {
 	return slices.DeleteFunc(Conditions(obj), func(c ConditionState) bool { return c.isBefore(obj.GetGeneration()) })
 }
 
 // isPaused reports whether the operator was told to leave an object alone, so that its status stays. The report
 // of a pause may be about a former spec, because some operators observe no generation during a pause.
 func isPaused(obj *unstructured.Unstructured) bool {
-	told, resumed := pauseInSpec(obj)
-	if told {
+	pausedBySpec, resumedBySpec := pauseInSpec(obj)
+	if pausedBySpec {
 		return true
 	}
-	if resumed && isBehind(obj) {
-		return false
+	if resumedBySpec && isBehind(obj) {
+		return false // The user has just ended the pause, and the status does not know that yet.
 	}
 	if statusText(obj, "phase") == "Degraded" {
 		return false // A Rollout that is aborted during a pause keeps its condition Paused.
 	}
+
+	// The status can report the pause as a phase, as a condition, or as the reason of a condition such as Ready.
 	seen := lastObserved(obj)
 	if phaseThat(obj, func(phase name) bool { return phase.is(pauses) }) != "" {
 		return true
@@ -110,8 +121,8 @@ func isPaused(obj *unstructured.Unstructured) bool {
 
 // mayResume reports whether an object counts as paused, although its latest change may have ended the pause.
 func mayResume(obj *unstructured.Unstructured) bool {
-	told, _ := pauseInSpec(obj)
-	return !told && isBehind(obj) && isPaused(obj)
+	pausedBySpec, _ := pauseInSpec(obj)
+	return !pausedBySpec && isBehind(obj) && isPaused(obj)
 }
 
 // pauseInSpec reports whether the spec turns a pause on, and whether it turns one off.
@@ -130,7 +141,8 @@ func isBehind(obj *unstructured.Unstructured) bool {
 	return seen > 0 && seen < obj.GetGeneration()
 }
 
-// lastObserved returns the latest generation that the status or one of its conditions names; 0 for none.
+// lastObserved returns the latest generation that the status or one of its conditions names; 0 for none. It is never
+// above the object's generation, although a status from a backup can name a higher one.
 func lastObserved(obj *unstructured.Unstructured) int64 {
 	seen, _, _ := unstructured.NestedInt64(obj.Object, "status", "observedGeneration")
 	for _, c := range Conditions(obj) {
@@ -159,6 +171,7 @@ func withOperatorMessage(obj *unstructured.Unstructured, text string) string {
 	return text
 }
 
+// statusText returns a field of the status; empty if it is missing or no string.
 func statusText(obj *unstructured.Unstructured, field string) string {
 	text, _, _ := unstructured.NestedString(obj.Object, "status", field)
 	return text

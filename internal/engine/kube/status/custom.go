@@ -12,8 +12,7 @@ import (
 type notReadyReason struct{ rule, message string }
 
 // ofCustom returns the readiness of a custom resource by kstatus and the given rules for operators. It
-// also returns the name of the rule that waits; empty if none does. What is known about an object comes
-// first, because kstatus and the conventions cannot tell that it rests by design.
+// also returns the name of the rule by which the object is not ready; empty if there is none.
 //
 // Waiting for a healthy object is the worse mistake, because it breaks an apply that would work. So
 // the rules for custom resources only object to what they know. They never say that an object has
@@ -21,35 +20,44 @@ type notReadyReason struct{ rule, message string }
 func ofCustom(obj *unstructured.Unstructured, known []operatorRule) (Result, string) {
 	obj = withUsualStatus(obj)
 	rule := ruleFor(obj, known)
+
+	// This comes first, because kstatus and the general rules would wait forever for an object that rests by design.
 	if why := rule.pausedReason(obj); why != "" {
 		return Result{Ready, why}, ""
 	}
-	plain := ofKstatus(obj)
-	found := byGeneration(obj)
+
+	byKstatus := ofKstatus(obj)
+	reason := byGeneration(obj)
+	// kstatus has the first word, then the generation of the conditions, and then the other rules.
 	switch {
-	case plain.State == InProgress, plain.State == Failed && found.rule == "":
-		return plain, "kstatus"
+	case byKstatus.State == InProgress, byKstatus.State == Failed && reason.rule == "":
+		// A failure counts only if it is about the current spec. Otherwise, a correction would fail at once.
+		return byKstatus, "kstatus"
 	case !hasStatus(obj):
-		return plain, ""
-	case found.rule == "":
-		found = rule.notReadyReason(obj)
+		// The other rules need a status, and some kinds never get one.
+		return byKstatus, ""
+	case reason.rule == "":
+		reason = rule.notReadyReason(obj)
 	}
-	if found.rule == "" {
-		return plain, ""
+
+	if reason.rule == "" {
+		return byKstatus, ""
 	}
-	return Result{InProgress, found.message}, found.rule
+	return Result{InProgress, reason.message}, reason.rule
 }
 
 // WaitingRule returns the name of the built-in rule by which a custom resource is not ready. It is
 // empty for other objects, and if a rule of the user decides.
 func WaitingRule(obj *unstructured.Unstructured, hints Hints) string {
 	_, unmet := unmetHint(withNumericGeneration(obj), hints)
+	// In these cases, [Of] does not ask the rules for custom resources.
 	if unmet || !hints.knowsOperators(obj) || obj.GetDeletionTimestamp() != nil {
 		return ""
 	}
 	if _, failed := failedByUser(obj, hints, Result{}); failed {
 		return ""
 	}
+
 	_, rule := ofCustom(withNumericGeneration(obj), operatorRules())
 	return rule
 }
@@ -64,8 +72,10 @@ func MayGetConditions(obj *unstructured.Unstructured, hints Hints) bool {
 // forever. A wait can give the controller some time.
 func MayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
 	if hasPredecessorsStatus(obj) {
+		// A recreated StatefulSet has got the status of the deleted one.
 		return Of(obj, hints).State == Ready
 	}
+	// A custom resource still reports a pause, which its new spec may have ended.
 	return hints.knowsOperators(obj) && mayResume(withNumericGeneration(obj)) && Of(obj, hints).State == Ready
 }
 
@@ -74,10 +84,13 @@ func MayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
 func MayPredateSpec(obj *unstructured.Unstructured, hints Hints) bool {
 	rule := ruleFor(obj, operatorRules())
 	hasCondition := hints.HasReadyWhen() || hints.FailedWhen != "" || hints.Provider.FailedWhen != ""
+	// For some kinds, such as an Application of Argo CD, only a condition of the user reads the status.
 	notRequested := rule.OnRequest && !hasCondition
 	if hints.Provider.KstatusOnly || hints.ignoresStatus() || notRequested {
 		return false
 	}
+
+	// Expects gives a reason if the operator may still report. A paused object is ready whatever its status says.
 	return firstReason(rule.Expects, obj) != "" && rule.pausedReason(obj) == "" && Of(obj, hints).State == Ready
 }
 
@@ -86,7 +99,8 @@ func isReadyForNow(obj *unstructured.Unstructured, hints Hints) bool {
 	return hints.knowsOperators(obj) && ruleFor(obj, operatorRules()).pausedReason(obj) == "" && Of(obj, hints).State == Ready
 }
 
-// knowsOperators reports whether the rules for custom resources apply to an object.
+// knowsOperators reports whether the rules for custom resources apply to an object. The user can turn them off, or
+// replace them with ready_when.
 func (h Hints) knowsOperators(obj *unstructured.Unstructured) bool {
 	return !object.IsBuiltin(obj.GroupVersionKind().Group) && !h.Provider.KstatusOnly && !h.HasReadyWhen()
 }
@@ -103,12 +117,16 @@ func withUsualStatus(obj *unstructured.Unstructured) *unstructured.Unstructured 
 	if !hasStatus(obj) {
 		return obj
 	}
+
+	// Copy each map before it changes, so that the caller's object stays as it is.
 	content := maps.Clone(obj.Object)
 	status := maps.Clone(obj.Object["status"].(map[string]any))
 	content["status"] = status
+
 	if seen, _ := status["observedGeneration"].(int64); seen > obj.GetGeneration() {
 		delete(status, "observedGeneration")
 	}
+
 	if entries, ok := status["conditions"].([]any); ok {
 		entries = withoutRepeats(entries)
 		status["conditions"] = entries

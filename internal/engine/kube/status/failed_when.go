@@ -15,10 +15,12 @@ func failedByUser(obj *unstructured.Unstructured, hints Hints, readiness Result)
 	if text == "" || isOutdated(obj) {
 		return Result{}, false
 	}
+
 	condition, err := conditionOf(text)
 	if err != nil {
 		return Result{}, false
 	}
+
 	value, _, err := condition.program.Eval(map[string]any{"object": obj.Object, "ready": readiness.State == Ready})
 	if err != nil || value != types.True {
 		return Result{}, false
@@ -26,7 +28,7 @@ func failedByUser(obj *unstructured.Unstructured, hints Hints, readiness Result)
 	return Result{Failed, withOperatorMessage(obj, "the condition for failure is met ("+text+")")}, true
 }
 
-// isOutdated reports whether the status of an object says that it describes a former spec.
+// isOutdated reports whether the status of an object, or its conditions, say that they describe a former spec.
 func isOutdated(obj *unstructured.Unstructured) bool {
 	seen, found, _ := unstructured.NestedInt64(withNumericGeneration(obj).Object, "status", "observedGeneration")
 	statusIsBehind := found && seen < obj.GetGeneration()

@@ -43,16 +43,18 @@ type ProviderRules struct {
 // HasReadyWhen reports whether a condition of the user says when the object is ready.
 func (h Hints) HasReadyWhen() bool { return h.ReadyWhen != "" || h.Provider.ReadyWhen != "" }
 
-// ParseHints parses the value of the annotation status-hint.
+// ParseHints parses the value of the annotation status-hint, such as "has-ready-condition,conditions=A;B".
 func ParseHints(text string) (Hints, error) {
 	var hints Hints
 	for part := range strings.SplitSeq(text, ",") {
 		part = strings.TrimSpace(part)
 		name, value, hasValue := strings.Cut(part, "=")
 		conditions := conditionNames(value)
+		// Both has-ready-condition and hasReadyCondition are accepted.
 		name = strings.ToLower(strings.ReplaceAll(name, "-", ""))
+
 		switch {
-		case part == "":
+		case part == "": // The annotation is empty, or has a surplus comma.
 		case name == "hasobservedgeneration" && !hasValue:
 			hints.HasObservedGeneration = true
 		case name == "hasreadycondition" && !hasValue:
@@ -66,6 +68,7 @@ func ParseHints(text string) (Hints, error) {
 	return hints, nil
 }
 
+// conditionNames returns the names in a text such as "A; B", without empty ones.
 func conditionNames(text string) []string {
 	var names []string
 	for name := range strings.SplitSeq(text, ";") {

@@ -35,7 +35,7 @@ var operatorRules = sync.OnceValue(func() (rules []operatorRule) {
 	return rules
 })
 
-// ruleFor returns the first rule for the kind of an object.
+// ruleFor returns the first rule for the kind of an object; the zero value if its operator is unknown.
 func ruleFor(obj *unstructured.Unstructured, known []operatorRule) operatorRule {
 	kind := obj.GroupVersionKind().GroupKind().String()
 	if i := slices.IndexFunc(known, func(rule operatorRule) bool { return rule.covers(kind) }); i >= 0 {
@@ -44,7 +44,8 @@ func ruleFor(obj *unstructured.Unstructured, known []operatorRule) operatorRule 
 	return operatorRule{}
 }
 
-// pausedReason says why an object stays as it is until somebody acts; empty if it does not.
+// pausedReason says why an object stays as it is until somebody acts, and so counts as ready; empty if it does not.
+// Besides a pause, that is any reason from the rule's expressions under "ready".
 func (r operatorRule) pausedReason(obj *unstructured.Unstructured) string {
 	if isPaused(obj) {
 		return "it is paused"
@@ -54,15 +55,17 @@ func (r operatorRule) pausedReason(obj *unstructured.Unstructured) string {
 
 // notReadyReason returns the reason of the rule, or else that of the general rules.
 func (r operatorRule) notReadyReason(obj *unstructured.Unstructured) notReadyReason {
-	if message := r.missing(obj); message != "" {
+	if message := r.waitMessage(obj); message != "" {
 		return notReadyReason{"the rule for " + r.Operator, message}
 	}
 	if r.Alone {
+		// The entry in operators.yaml turns off the general rules for this kind.
 		return notReadyReason{}
 	}
 	return byConventions(obj)
 }
 
+// covers reports whether the rule is for a kind, which is given as Kind.group.
 func (r operatorRule) covers(kind string) bool {
 	return slices.ContainsFunc(r.Kinds, func(pattern string) bool {
 		matched, _ := path.Match(pattern, kind)
@@ -70,9 +73,10 @@ func (r operatorRule) covers(kind string) bool {
 	})
 }
 
-// missing says why an object is not ready; empty if it is. An expression that cannot be evaluated does
-// not wait, because another version of the operator may have other fields.
-func (r operatorRule) missing(obj *unstructured.Unstructured) string {
+// waitMessage says why an object is not ready by the rule; empty if it is. Needs are conditions that must be true, and
+// Waits are expressions that give reasons to wait. An expression that cannot be evaluated gives none, because
+// another version of the operator may have other fields.
+func (r operatorRule) waitMessage(obj *unstructured.Unstructured) string {
 	for _, name := range r.Needs {
 		if result := ofCondition(obj, name); result.State != Ready {
 			return result.Message

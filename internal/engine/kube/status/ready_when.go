@@ -34,7 +34,7 @@ func CheckReadyWhen(text string) error {
 	return err
 }
 
-// ignoresStatus reports whether the user has turned off the wait for an object, with the condition "true".
+// ignoresStatus reports whether the user's condition does not look at the object. With "true", that turns off the wait.
 func (h Hints) ignoresStatus() bool {
 	if !h.HasReadyWhen() {
 		return false
@@ -49,11 +49,12 @@ const conditionCost = 1_000_000
 // conditions holds compiled expressions by their text: each of them is evaluated many times.
 var conditions sync.Map
 
-// conditionOf compiles an expression.
+// conditionOf compiles an expression of the user, or returns it from the cache.
 func conditionOf(text string) (*condition, error) {
 	if known, ok := conditions.Load(text); ok {
 		return known.(*condition), nil
 	}
+
 	env, err := environment()
 	if err != nil {
 		return nil, err
@@ -66,10 +67,13 @@ func conditionOf(text string) (*condition, error) {
 		}
 		message := strings.Join(problems, "; ")
 		if strings.Contains(message, "undeclared reference") {
+			// A common mistake is to write status.readyReplicas without "object.".
 			message += `. Fields begin with "object.", as in object.status.readyReplicas > 0`
 		}
 		return nil, errors.New(message)
 	}
+
+	// The type of a field such as object.status.ready is dynamic: only the evaluation tells it.
 	if kind := ast.OutputType(); !kind.IsExactType(cel.BoolType) && !kind.IsExactType(cel.DynType) {
 		return nil, fmt.Errorf("column 1: expected an expression of type bool, got %s", kind)
 	}
@@ -77,11 +81,17 @@ func conditionOf(text string) (*condition, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	reads := map[string]bool{}
 	for _, reference := range ast.NativeRep().ReferenceMap() {
 		reads[reference.Name] = true
 	}
-	compiled := &condition{text: text, program: program, additional: reads["object"] && !reads["ready"], constant: !reads["object"] && !reads["ready"]}
+	compiled := &condition{
+		text:       text,
+		program:    program,
+		additional: reads["object"] && !reads["ready"],
+		constant:   !reads["object"] && !reads["ready"],
+	}
 	conditions.Store(text, compiled)
 	return compiled, nil
 }
@@ -98,13 +108,16 @@ func (c *condition) decide(obj *unstructured.Unstructured, usual Result) Result 
 	if c.additional && usual.State != Ready {
 		return usual
 	}
+
 	value, _, err := c.program.Eval(map[string]any{"object": obj.Object, "ready": usual.State == Ready})
+	// A met condition wins even over a failure. Otherwise, a failure of the usual rule ends the wait.
 	switch {
 	case err == nil && value == types.True:
 		return Result{Ready, "the condition is met: " + c.text}
 	case usual.State == Failed:
 		return usual
 	case err != nil:
+		// For example, the expression reads a field of the status that the controller has not written yet.
 		return Result{InProgress, fmt.Sprintf("the condition %s cannot be evaluated yet: %v", c.text, err)}
 	default:
 		return Result{InProgress, "the condition is not met yet: " + c.text}

@@ -19,7 +19,12 @@ func reasonsOf(expression string, obj *unstructured.Unstructured) string {
 	if err != nil {
 		return ""
 	}
-	value, _, err := program.Eval(map[string]any{"metadata": obj.Object["metadata"], "spec": obj.Object["spec"], "status": obj.Object["status"]})
+
+	value, _, err := program.Eval(map[string]any{
+		"metadata": obj.Object["metadata"],
+		"spec":     obj.Object["spec"],
+		"status":   obj.Object["status"],
+	})
 	if err != nil {
 		return ""
 	}
@@ -30,6 +35,7 @@ func reasonsOf(expression string, obj *unstructured.Unstructured) string {
 func textsIn(value ref.Val) (texts []string) {
 	switch v := value.(type) {
 	case types.String:
+		// A text such as "Ready is False: " ends in a colon if the operator has given no message.
 		if text := strings.TrimRight(string(v), ": "); text != "" {
 			return []string{text}
 		}
@@ -44,10 +50,12 @@ func textsIn(value ref.Val) (texts []string) {
 // reasonsPrograms holds compiled expressions by their text.
 var reasonsPrograms sync.Map
 
+// reasonsProgram compiles an expression of operators.yaml, or returns it from the cache.
 func reasonsProgram(expression string) (cel.Program, error) {
 	if known, ok := reasonsPrograms.Load(expression); ok {
 		return known.(cel.Program), nil
 	}
+
 	env, err := reasonsEnvironment()
 	if err != nil {
 		return nil, err

@@ -33,12 +33,16 @@ func failureOf(obj *unstructured.Unstructured) Failure {
 	if kind == object.JobKind || kind == object.PodKind || !hasStatus(obj) {
 		return Failure{}
 	}
+
 	progressing, _ := Condition(obj, "Progressing")
 	if kind == deploymentKind && progressing.Status == "False" {
-		// The condition outlives generations that start no rollout.
+		// The rollout has exceeded its deadline. That condition outlives generations that start no rollout, so only its
+		// time identifies the failure.
 		return Failure{uid: obj.GetUID(), reported: progressing.Updated.UTC()}
 	}
+
 	failure := Failure{uid: obj.GetUID(), generation: lastObserved(withNumericGeneration(obj))}
+	// With the time, an object that stalls again in the same generation has a new failure.
 	if stalled, _ := Condition(obj, "Stalled"); stalled.Status == "True" {
 		failure.reported = stalled.Updated.UTC()
 	}
@@ -49,10 +53,11 @@ func failureOf(obj *unstructured.Unstructured) Failure {
 // failure lasts, the object is in progress. Once it is over, every failure counts.
 func (f *Failure) Tolerate(obj *unstructured.Unstructured, readiness Result) Result {
 	switch {
-	case *f == Failure{}:
+	case *f == Failure{}: // There was no earlier failure, or it is over.
 	case readiness.State == Failed && failureOf(obj) == *f:
 		return Result{InProgress, "it has not recovered from an earlier failure: " + readiness.Message}
 	case !isOutdated(obj):
+		// The controller has reported something else about the current spec. An outdated status would prove nothing.
 		*f = Failure{}
 	}
 	return readiness

@@ -18,6 +18,7 @@ func Of(obj *unstructured.Unstructured, hints Hints) Result {
 		return Result{Terminating, "the object is being deleted"}
 	}
 	readiness := ofUser(obj, hints)
+	// The user's condition for failure wins even over readiness.
 	if failure, ok := failedByUser(obj, hints, readiness); ok {
 		return failure
 	}
@@ -37,19 +38,21 @@ func ofUser(obj *unstructured.Unstructured, hints Hints) Result {
 	return condition.decide(obj, usual)
 }
 
-// ofKind returns the readiness of an object by the rule for its kind.
+// ofKind returns the readiness of an object by the rule for its kind. What the annotation status-hint demands must
+// hold first. Kinds without a rule of their own follow kstatus.
 func ofKind(obj *unstructured.Unstructured, hints Hints) Result {
 	obj = withNumericGeneration(obj)
 	if missing, ok := unmetHint(obj, hints); ok {
 		return missing
 	}
-	if hints.knowsOperators(obj) {
+	if hints.knowsOperators(obj) { // It is a custom resource.
 		result, _ := ofCustom(obj, operatorRules())
 		return result
 	}
 	if result, ok := ofWorkload(obj, hints); ok {
 		return result
 	}
+
 	switch obj.GroupVersionKind().GroupKind() {
 	case object.JobKind:
 		return ofJob(obj)
@@ -61,11 +64,12 @@ func ofKind(obj *unstructured.Unstructured, hints Hints) Result {
 		}
 		return ofCondition(obj, "Established")
 	case object.PodKind:
-		if hints.RunsOnce {
+		if hints.RunsOnce { // It is the Pod of a Helm hook.
 			return ofOneRun(obj)
 		}
 	case object.PVCKind:
-		if hints.BindsLate && unused(obj) {
+		if hints.BindsLate && awaitsFirstPod(obj) {
+			// The storage class has WaitForFirstConsumer, and that pod may only come in a later wave.
 			return Result{Ready, "it is bound when a pod uses it"}
 		}
 	}
@@ -92,16 +96,20 @@ const (
 	Terminating State = "Terminating"
 )
 
+// ofKstatus returns the readiness of an object by kstatus. A failure from which the object can still recover by itself
+// counts as in progress.
 func ofKstatus(obj *unstructured.Unstructured) Result {
 	computed, err := status.Compute(obj)
 	if err != nil {
 		return Result{InProgress, err.Error()}
 	}
+
 	// The words of kstatus suggest a stuck deletion, but usually the new pods are not ready.
 	old, hasOldPods := strings.CutPrefix(computed.Message, "Pending termination: ")
 	if hasOldPods && obj.GroupVersionKind().GroupKind() == deploymentKind {
 		computed.Message = "the rollout is not finished, old pods remaining: " + old
 	}
+
 	switch computed.Status {
 	case status.CurrentStatus:
 		return Result{Ready, computed.Message}
@@ -126,6 +134,7 @@ func ofJob(obj *unstructured.Unstructured) Result {
 	if complete, ok := Condition(obj, "Complete"); ok && complete.Status == "True" {
 		return Result{Ready, "the Job is complete"}
 	}
+
 	active, _, _ := unstructured.NestedInt64(obj.Object, "status", "active")
 	failed, _, _ := unstructured.NestedInt64(obj.Object, "status", "failed")
 	return Result{InProgress, fmt.Sprintf("the Job is running: %d active, %d failed pods", active, failed)}
@@ -145,14 +154,15 @@ func ofOneRun(pod *unstructured.Unstructured) Result {
 	return Result{InProgress, "the Pod has not completed yet"}
 }
 
-// unused reports whether no pod that uses the PVC has been assigned to a node yet. The scheduler
+// awaitsFirstPod reports whether no pod that uses the PVC has been assigned to a node yet. The scheduler
 // then writes the node onto the PVC.
-func unused(pvc *unstructured.Unstructured) bool {
+func awaitsFirstPod(pvc *unstructured.Unstructured) bool {
 	phase, _, _ := unstructured.NestedString(pvc.Object, "status", "phase")
 	_, used := pvc.GetAnnotations()["volume.kubernetes.io/selected-node"]
 	return (phase == "" || phase == "Pending") && !used
 }
 
+// ofCondition returns the readiness of an object that is ready when the named condition is true.
 func ofCondition(obj *unstructured.Unstructured, name string) Result {
 	condition, ok := Condition(obj, name)
 	switch {
@@ -165,10 +175,13 @@ func ofCondition(obj *unstructured.Unstructured, name string) Result {
 	}
 }
 
+// unmetHint returns the first demand of the annotation status-hint that an object does not meet, and whether there
+// is one.
 func unmetHint(obj *unstructured.Unstructured, hints Hints) (Result, bool) {
-	if hints.HasObservedGeneration && !observed(obj) {
+	if hints.HasObservedGeneration && !hasObservedSpec(obj) {
 		return Result{InProgress, "status.observedGeneration is out of date"}, true
 	}
+
 	required := hints.Conditions
 	if hints.HasReadyCondition {
 		required = append([]string{"Ready"}, required...)
@@ -181,9 +194,9 @@ func unmetHint(obj *unstructured.Unstructured, hints Hints) (Result, bool) {
 	return Result{}, false
 }
 
-// observed reports whether the controller has seen the current generation. The condition Ready may
+// hasObservedSpec reports whether the controller has seen the current generation. The condition Ready may
 // have an observedGeneration of its own, which takes precedence.
-func observed(obj *unstructured.Unstructured) bool {
+func hasObservedSpec(obj *unstructured.Unstructured) bool {
 	seen, ok, _ := unstructured.NestedInt64(obj.Object, "status", "observedGeneration")
 	if condition, has := Condition(obj, "Ready"); has && condition.ObservedGeneration > 0 {
 		seen = condition.ObservedGeneration

@@ -52,7 +52,8 @@ func (n name) is(v vocabulary) bool { return slices.Contains(v, strings.Join(n, 
 // beginsWith reports whether the first word, or the whole name, is in a vocabulary.
 func (n name) beginsWith(v vocabulary) bool { return n.is(v) || (len(n) > 0 && n[:1].is(v)) }
 
-// endsWith reports whether the last words are in a vocabulary, and no word before negates them.
+// endsWith reports whether the last words are in a vocabulary, and no word before negates them. So "ReconcilePaused"
+// ends with a pause, and "NotPaused" does not.
 func (n name) endsWith(v vocabulary) bool {
 	for i := range n {
 		if n[i:].is(v) {

@@ -18,21 +18,26 @@ import (
 // says so. kstatus would wait for them forever. ok is false for all other objects.
 func ofWorkload(obj *unstructured.Unstructured, hints Hints) (result Result, ok bool) {
 	if hasPredecessorsStatus(obj) {
+		// Let kstatus judge it without the observed generation, which is too high.
 		return ofKstatus(withUsualStatus(obj)), true
 	}
+
 	switch obj.GroupVersionKind().GroupKind() {
 	case deploymentKind:
-		pauseObserved := object.StrategyOf(obj.Object).Paused && observed(obj)
+		pauseObserved := object.StrategyOf(obj.Object).Paused && hasObservedSpec(obj)
 		return Result{Ready, "the Deployment is paused"}, pauseObserved
 	case object.JobKind:
 		return Result{Ready, "the Job is suspended"}, hints.Suspended
 	case object.HPAKind:
-		// The controller of Kubernetes 1.37 observes no generation while the target is missing, as it is before a later wave.
+		// The controller of Kubernetes 1.37 observes no generation while the target is missing, as it is before a
+		// later wave.
 		return Result{Ready, "an autoscaler has no rollout"}, true
 	case object.DaemonSetKind:
-		if !object.StrategyOf(obj.Object).OnDelete || !observed(obj) {
-			return Result{}, false
+		if !object.StrategyOf(obj.Object).OnDelete || !hasObservedSpec(obj) {
+			return Result{}, false // kstatus decides.
 		}
+
+		// With OnDelete, the controller replaces no pods. So old ones count, too, if they are available.
 		wanted, _, _ := unstructured.NestedInt64(obj.Object, "status", "desiredNumberScheduled")
 		available, _, _ := unstructured.NestedInt64(obj.Object, "status", "numberAvailable")
 		if available < wanted {
@@ -57,7 +62,7 @@ func HasFormerPods(workload *unstructured.Unstructured) bool {
 		return false // it has not changed, or cannot change
 	}
 	workload = withNumericGeneration(workload)
-	return !observed(workload) || object.HasOutdatedPods(workload.Object)
+	return !hasObservedSpec(workload) || object.HasOutdatedPods(workload.Object)
 }
 
 // mayRecover reports whether an object that has failed according to kstatus can still become ready
@@ -69,6 +74,7 @@ func mayRecover(obj *unstructured.Unstructured) bool {
 		phase, _, _ := unstructured.NestedString(obj.Object, "status", "phase")
 		return phase == "Pending" || phase == "Running"
 	case deploymentKind:
+		// The failure may be that of the former rollout.
 		return !failedSinceWritten(obj)
 	}
 	return false
@@ -85,6 +91,9 @@ func failedSinceWritten(deployment *unstructured.Unstructured) bool {
 			written = entry.Time.Time
 		}
 	}
+
+	// Times are whole seconds, and no progress deadline is shorter than one. So a failure in the second of the write is
+	// an older one. A failure without a time counts.
 	progressing, _ := Condition(deployment, "Progressing")
 	// Times are whole seconds, and no progress deadline is shorter than one.
 	return progressing.Updated.IsZero() || progressing.Updated.After(written)
@@ -98,6 +107,7 @@ func withNumericGeneration(obj *unstructured.Unstructured) *unstructured.Unstruc
 	if !isText {
 		return obj
 	}
+
 	content := maps.Clone(obj.Object)
 	status = maps.Clone(status)
 	delete(status, "observedGeneration")

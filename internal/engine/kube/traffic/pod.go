@@ -36,7 +36,7 @@ func IsWorkload(id object.ID) bool {
 	return hasTemplate && id.Group != object.JobKind.Group
 }
 
-// PodOf returns the labels and ports of a live pod. Sidecars are among its init containers.
+// PodOf returns the labels and ports of a live pod. Init containers count, because sidecars are among them.
 func PodOf(live *corev1.Pod) Pod {
 	pod := Pod{Labels: live.Labels}
 	for _, container := range slices.Concat(live.Spec.Containers, live.Spec.InitContainers) {
@@ -49,10 +49,12 @@ func PodOf(live *corev1.Pod) Pod {
 
 // TemplateOf returns the labels and ports that a workload gives its pods. Its content may have masks in any field.
 func TemplateOf(id object.ID, workload map[string]any) Pod {
+	// A Pod is its own template.
 	var template any = workload
 	if pointer, _ := object.PodTemplateAt(id.GroupKind()); pointer != "" {
 		template, _ = jsonvalue.ValueAt(workload, pointer)
 	}
+
 	pod := Pod{Labels: labelsAt(template, "metadata", "labels")}
 	for _, list := range []string{"containers", "initContainers"} {
 		jsonvalue.EachMap(jsonvalue.At(template, "spec", list), func(container map[string]any) {
@@ -85,11 +87,14 @@ func (p Pod) Equal(other Pod) bool {
 	return maps.Equal(p.Labels, other.Labels) && sets.New(p.Ports...).Equal(sets.New(other.Ports...))
 }
 
+// portIn reads a port of a container or a Service. nameField is "name" or "targetPort". If that field is a number, the
+// result has no name.
 func portIn(port map[string]any, nameField string) Port {
 	protocol := corev1.Protocol(textAt(port, "protocol"))
 	return Port{Name: textAt(port, nameField), Protocol: cmp.Or(protocol, corev1.ProtocolTCP)}
 }
 
+// labelsAt returns the labels or the selector at a path. A value that is no string becomes empty.
 func labelsAt(content any, path ...string) map[string]string {
 	written, _ := jsonvalue.At(content, path...).(map[string]any)
 	labels := map[string]string{}

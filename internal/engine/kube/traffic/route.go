@@ -47,6 +47,7 @@ func (r Route) Reaches(pods ...Pod) bool {
 				return false
 			}
 		}
+		// A numeric targetPort reaches any pod, but a named one only the pods that declare it.
 		return r.Target.Name == "" || slices.Contains(pod.Ports, r.Target)
 	})
 }
@@ -60,19 +61,20 @@ type Switch struct{ From, To Route }
 // DemandsMore reports whether the update can drop a pod that stays as it is.
 func (s Switch) DemandsMore() bool { return !s.To.Reaches(s.From.Minimum()) }
 
-// DemandsLess reports whether the update can gain such a pod.
+// DemandsLess reports whether the update can send traffic to an unchanged pod that got none before.
 func (s Switch) DemandsLess() bool { return !s.From.Reaches(s.To.Minimum()) }
 
 // Minimum returns a pod that has only what the route demands.
 func (r Route) Minimum() Pod { return Pod{Labels: r.Selector, Ports: []Port{r.Target}} }
 
-// SwitchesOf pairs the ports that a Service keeps, by number or else by name. If it keeps none, only its selectors count.
+// SwitchesOf pairs the ports that a Service has before and after an update, by number and protocol, or else by name.
 func SwitchesOf(before, after map[string]any) (switches []Switch) {
 	former := RoutesOf(before)
 	next := RoutesOf(after)
 	if len(former) == 0 || len(next) == 0 {
-		return nil
+		return nil // The Service selects no pods before or after the update.
 	}
+
 	for _, from := range former {
 		i := slices.IndexFunc(next, func(to Route) bool {
 			return to.number == from.number && to.Target.Protocol == from.Target.Protocol
@@ -84,7 +86,9 @@ func SwitchesOf(before, after map[string]any) (switches []Switch) {
 			switches = append(switches, Switch{From: from, To: next[i]})
 		}
 	}
+
 	if len(switches) == 0 {
+		// The Service keeps none of its ports, so only its selectors can be compared.
 		return []Switch{{From: former[0].AnyPort(), To: next[0].AnyPort()}}
 	}
 	return switches

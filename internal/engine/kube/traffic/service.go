@@ -30,6 +30,7 @@ func HasLoadBalancer(live *unstructured.Unstructured) bool {
 	return TypeOf(live.Object) == corev1.ServiceTypeLoadBalancer && len(addresses) > 0
 }
 
+// textAt returns the string at a path; empty if the field is missing or has another type.
 func textAt(content any, path ...string) string {
 	text, _ := jsonvalue.At(content, path...).(string)
 	return text

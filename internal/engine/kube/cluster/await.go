@@ -24,9 +24,10 @@ func (c *Cluster) AwaitMetadata(
 // AwaitGone watches one object until it is gone, or until another one with the same name has taken
 // its place. It fails if the context ends first, or if the login is lost.
 func (c *Cluster) AwaitGone(ctx context.Context, t object.Type, namespace, name string, uid types.UID) error {
-	return await(ctx, metadataFeed(c, Selection{Type: t, Namespace: namespace, Name: name}), func(found []metav1.PartialObjectMetadata) bool {
+	isGone := func(found []metav1.PartialObjectMetadata) bool {
 		return !slices.ContainsFunc(found, func(obj metav1.PartialObjectMetadata) bool { return obj.UID == uid })
-	})
+	}
+	return await(ctx, metadataFeed(c, Selection{Type: t, Namespace: namespace, Name: name}), isGone)
 }
 
 func metadataFeed(c *Cluster, selected Selection) feed {

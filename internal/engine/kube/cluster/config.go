@@ -165,7 +165,8 @@ func (e entries) rest(rules clientcmd.ConfigAccess) (*rest.Config, error) {
 	kubeconfig.Clusters[e.clusterName] = &e.cluster
 	kubeconfig.AuthInfos[e.userName] = &e.user
 	kubeconfig.Contexts[only] = &api.Context{Cluster: e.clusterName, AuthInfo: e.userName}
-	config, err := clientcmd.NewNonInteractiveClientConfig(*kubeconfig, only, &clientcmd.ConfigOverrides{}, rules).ClientConfig()
+	builder := clientcmd.NewNonInteractiveClientConfig(*kubeconfig, only, &clientcmd.ConfigOverrides{}, rules)
+	config, err := builder.ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("the configuration of the cluster cannot be used: %w", err)
 	}
@@ -211,7 +212,8 @@ func (e *entries) gaps(c Connection, loggedIn bool) Connection {
 	if e.cluster.Server != "" {
 		c.Host = ""
 	}
-	if e.cluster.InsecureSkipTLSVerify || e.cluster.CertificateAuthority != "" || len(e.cluster.CertificateAuthorityData) > 0 {
+	hasCA := e.cluster.CertificateAuthority != "" || len(e.cluster.CertificateAuthorityData) > 0
+	if e.cluster.InsecureSkipTLSVerify || hasCA {
 		c.Insecure = false
 		c.ClusterCACertificate = ""
 	}

@@ -18,13 +18,13 @@ import (
 func (c Config) Check() error {
 	var errs []error
 	if !c.hasKubeconfig() {
-		for _, option := range [][2]string{
+		for _, option := range []struct{ name, value string }{
 			{"config_context", c.Context},
 			{"config_context_cluster", c.ContextCluster},
 			{"config_context_auth_info", c.ContextAuthInfo},
 		} {
-			if option[1] != "" {
-				errs = append(errs, c.problem(option[0], "it requires a kubeconfig: set config_path, config_paths or config_raw"))
+			if option.value != "" {
+				errs = append(errs, c.problem(option.name, "it requires a kubeconfig: set config_path, config_paths or config_raw"))
 			}
 		}
 	}
@@ -192,8 +192,13 @@ func serverURL(host string) string {
 
 func isServer(text string) bool {
 	server, err := url.Parse(text)
-	return err == nil && (server.Scheme == "https" || server.Scheme == "http") &&
-		server.Hostname() != "" && server.User == nil && server.RawQuery == ""
+	if err != nil {
+		return false
+	}
+
+	isHTTP := server.Scheme == "https" || server.Scheme == "http"
+	hasUserOrQuery := server.User != nil || server.RawQuery != ""
+	return isHTTP && server.Hostname() != "" && !hasUserOrQuery
 }
 
 // problem returns the problem of one option.

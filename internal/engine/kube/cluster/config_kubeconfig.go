@@ -121,7 +121,8 @@ func (c Config) chooseContext(kubeconfig *api.Config) (*api.Context, error) {
 }
 
 func (c Config) chooseCluster(chosen *entries, context *api.Context, kubeconfig *api.Config) error {
-	name, option := context.Cluster, c.kubeconfigOption()
+	name := context.Cluster
+	option := c.kubeconfigOption()
 	if c.ContextCluster != "" {
 		name = c.ContextCluster
 		option = "config_context_cluster"
@@ -136,7 +137,8 @@ func (c Config) chooseCluster(chosen *entries, context *api.Context, kubeconfig 
 	if found.Server == "" && c.Host == "" {
 		return c.problem(option, "the cluster %q of the kubeconfig %s has no server", name, c.files())
 	}
-	chosen.clusterName, chosen.cluster = name, *found.DeepCopy()
+	chosen.clusterName = name
+	chosen.cluster = *found.DeepCopy()
 	if found.Server != "" {
 		chosen.cluster.Server = serverURL(found.Server)
 	}
@@ -146,16 +148,19 @@ func (c Config) chooseCluster(chosen *entries, context *api.Context, kubeconfig 
 // chooseUser selects the user. It leaves the user empty if the context has none, or if the options
 // provide credentials.
 func (c Config) chooseUser(chosen *entries, context *api.Context, kubeconfig *api.Config) error {
-	name, option := context.AuthInfo, c.kubeconfigOption()
+	name := context.AuthInfo
+	option := c.kubeconfigOption()
 	if c.ContextAuthInfo != "" {
 		name = c.ContextAuthInfo
 		option = "config_context_auth_info"
 	}
 	found, ok := kubeconfig.AuthInfos[name]
+	replacedByOptions := c.ContextAuthInfo == "" && c.Connection.hasCredentials()
 	switch {
 	case ok:
-		chosen.userName, chosen.user = name, *found.DeepCopy()
-	case name == "" || (c.ContextAuthInfo == "" && c.Connection.hasCredentials()):
+		chosen.userName = name
+		chosen.user = *found.DeepCopy()
+	case name == "" || replacedByOptions:
 		return nil
 	default:
 		return c.missing(option, named("user", name), "users", namesOf(kubeconfig.AuthInfos))

@@ -46,7 +46,9 @@ type onceSerializer struct{ runtime.Serializer }
 func (s onceSerializer) Decode(data []byte, defaults *schema.GroupVersionKind, into runtime.Object) (runtime.Object, *schema.GroupVersionKind, error) {
 	found := &unstructured.Unstructured{}
 	err := json.Unmarshal(data, &found.Object)
-	if gvk := found.GroupVersionKind(); err == nil && gvk.Version != "" && gvk.Kind != "" && gvk.Kind != "Status" {
+	gvk := found.GroupVersionKind()
+	isObjectOrList := gvk.Version != "" && gvk.Kind != "" && gvk.Kind != "Status"
+	if err == nil && isObjectOrList {
 		switch target := into.(type) {
 		case nil:
 			return found, &gvk, nil

@@ -37,7 +37,8 @@ func (c *Catalog) DeletableTypes(ctx context.Context, selected func(schema.Group
 			return nil, err
 		}
 		for _, resource := range list.APIResources {
-			if slices.Contains(resource.Verbs, "list") && slices.Contains(resource.Verbs, "delete") && selected(gv) {
+			deletable := slices.Contains(resource.Verbs, "list") && slices.Contains(resource.Verbs, "delete")
+			if deletable && selected(gv) {
 				types = append(types, object.Type{
 					GVK:        gv.WithKind(resource.Kind),
 					Resource:   gv.WithResource(resource.Name),
@@ -82,7 +83,8 @@ func (e *undiscoveredError) Unwrap() error { return e.error }
 func (c *Cluster) ListStored(ctx context.Context, t object.Type, namespace, selector string) ([]metav1.PartialObjectMetadata, error) {
 	list, err := c.ListMetadata(ctx, t, namespace, selector)
 	// A built-in type does not disappear, so its 404 is the answer of a proxy.
-	if apierrors.IsMethodNotSupported(err) || apierrors.IsNotFound(err) && !object.IsBuiltin(t.Resource.Group) {
+	typeIsGone := apierrors.IsNotFound(err) && !object.IsBuiltin(t.Resource.Group)
+	if apierrors.IsMethodNotSupported(err) || typeIsGone {
 		return nil, nil
 	}
 	return list, err

@@ -68,9 +68,10 @@ func feedOf[Page listPage](client watchable[Page], selected Selection) feed {
 }
 
 func (f clientFeed[Page]) list(ctx context.Context) (all []metav1.Object, version string, err error) {
-	all, err = allPages(ctx, f.selected.Labels, func(ctx context.Context, options metav1.ListOptions) (Page, error) {
+	readPage := func(ctx context.Context, options metav1.ListOptions) (Page, error) {
 		return f.client.List(ctx, f.selected.narrow(options))
-	}, func(page Page) (items []metav1.Object) {
+	}
+	itemsOf := func(page Page) (items []metav1.Object) {
 		version = page.GetResourceVersion()
 		// This only fails for a type without items.
 		_ = meta.EachListItem(page, func(item runtime.Object) error {
@@ -80,7 +81,9 @@ func (f clientFeed[Page]) list(ctx context.Context) (all []metav1.Object, versio
 			return nil
 		})
 		return items
-	})
+	}
+
+	all, err = allPages(ctx, f.selected.Labels, readPage, itemsOf)
 	return all, version, err
 }
 
@@ -110,7 +113,8 @@ type informer struct {
 func (i *informer) run(ctx context.Context) {
 	for pause := shortestPause; ctx.Err() == nil; pause = min(2*pause, longestPause) {
 		next := time.After(pause)
-		if version, ok := i.list(ctx); ok && ctx.Err() == nil {
+		version, ok := i.list(ctx)
+		if ok && ctx.Err() == nil {
 			i.watch(ctx, version)
 		}
 		select {
@@ -140,8 +144,10 @@ func (i *informer) list(ctx context.Context) (version string, ok bool) {
 	for _, obj := range all {
 		key := keyOf(obj)
 		i.known[key] = obj
+		old := missing[key]
 		// Some aggregated APIs have no resource versions.
-		if old := missing[key]; old == nil || obj.GetResourceVersion() == "" || old.GetResourceVersion() != obj.GetResourceVersion() {
+		unversioned := obj.GetResourceVersion() == ""
+		if old == nil || unversioned || old.GetResourceVersion() != obj.GetResourceVersion() {
 			i.changed(obj, false)
 		}
 		delete(missing, key)

@@ -30,7 +30,8 @@ func newHTTPClient(config *rest.Config) (*http.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &http.Client{Transport: loggingIn{next: transport, plugin: &credentialPlugin{config: config}}, Timeout: config.Timeout}, nil
+	explainer := loggingIn{next: transport, plugin: &credentialPlugin{config: config}}
+	return &http.Client{Transport: explainer, Timeout: config.Timeout}, nil
 }
 
 // sentKey is the key of the flag that [sending] sets for [loggingIn].
@@ -58,7 +59,8 @@ func (t loggingIn) RoundTrip(request *http.Request) (*http.Response, error) {
 	ctx := request.Context()
 	sent := new(atomic.Bool)
 	response, err := t.next.RoundTrip(request.WithContext(context.WithValue(ctx, sentKey{}, sent)))
-	if err == nil || sent.Load() || ctx.Err() != nil {
+	loginFailed := err != nil && !sent.Load() && ctx.Err() == nil
+	if !loginFailed {
 		return response, err
 	}
 	// Further lines are a general hint about plugins, or the whole answer of an identity provider.

@@ -78,6 +78,8 @@ const logBytes = 16 << 10
 // newCore returns the client for what is not an object: logs, and the HTTP servers behind Services.
 func newCore(config *rest.Config, client *http.Client) (rest.Interface, error) {
 	config = rest.CopyConfig(config)
-	config.GroupVersion, config.APIPath, config.NegotiatedSerializer = &corev1.SchemeGroupVersion, "/api", scheme.Codecs.WithoutConversion()
+	config.GroupVersion = &corev1.SchemeGroupVersion
+	config.APIPath = "/api"
+	config.NegotiatedSerializer = scheme.Codecs.WithoutConversion()
 	return rest.RESTClientForConfigAndClient(config, client)
 }

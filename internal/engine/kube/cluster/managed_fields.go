@@ -76,7 +76,8 @@ func disown(
 	}
 	entries := live.GetManagedFields()
 	for i, entry := range entries {
-		if entry.Manager == c.fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == "" {
+		isOwnApply := entry.Manager == c.fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply
+		if isOwnApply && entry.Subresource == "" {
 			own, err := FieldsOf(entry)
 			if err != nil {
 				return nil, err
@@ -164,7 +165,7 @@ func Takeable(entry metav1.ManagedFieldsEntry, keep *fieldpath.Set) (taken, stay
 	}
 	stays = fieldpath.NewSet()
 	all.Iterate(func(path fieldpath.Path) {
-		if belongsToOthers(path) || keep != nil && keep.Has(path) {
+		if belongsToOthers(path) || (keep != nil && keep.Has(path)) {
 			stays.Insert(path.Copy())
 		}
 	})
@@ -175,7 +176,8 @@ func Takeable(entry metav1.ManagedFieldsEntry, keep *fieldpath.Set) (taken, stay
 // references bind other controllers, removing the annotation of `kubectl rollout restart` would
 // restart all pods, and a CA bundle is injected by whoever signs for the webhook.
 func belongsToOthers(path fieldpath.Path) bool {
-	if len(path) > 1 && isField(path[0], "metadata") && (isField(path[1], "finalizers") || isField(path[1], "ownerReferences")) {
+	inMetadata := len(path) > 1 && isField(path[0], "metadata")
+	if inMetadata && (isField(path[1], "finalizers") || isField(path[1], "ownerReferences")) {
 		return true
 	}
 	last := path[len(path)-1]

@@ -24,7 +24,8 @@ func withoutRefusedNulls(obj *unstructured.Unstructured, err error) *unstructure
 	dropped := false
 	for _, cause := range status.Status().Details.Causes {
 		if strings.Contains(cause.Message, `"null"`) {
-			dropped = dropNull(copied.Object, fieldTokens(cause.Field)) || dropped
+			droppedThis := dropNull(copied.Object, fieldTokens(cause.Field))
+			dropped = dropped || droppedThis
 		}
 	}
 	if !dropped {

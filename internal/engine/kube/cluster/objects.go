@@ -37,17 +37,15 @@ func (c *Cluster) List(ctx context.Context, t object.Type, namespace, selector s
 }
 
 func (c *Cluster) list(ctx context.Context, t object.Type, namespace, selector string) ([]unstructured.Unstructured, error) {
-	return allPages(ctx, selector, c.resource(t, namespace).List, func(page *unstructured.UnstructuredList) []unstructured.Unstructured {
-		return page.Items
-	})
+	itemsOf := func(page *unstructured.UnstructuredList) []unstructured.Unstructured { return page.Items }
+	return allPages(ctx, selector, c.resource(t, namespace).List, itemsOf)
 }
 
 // ListMetadata is like [Cluster.List] but reads only the metadata.
 func (c *Cluster) ListMetadata(ctx context.Context, t object.Type, namespace, selector string) ([]metav1.PartialObjectMetadata, error) {
 	client := c.metadata.Resource(t.Resource).Namespace(namespace)
-	return allPages(ctx, selector, client.List, func(page *metav1.PartialObjectMetadataList) []metav1.PartialObjectMetadata {
-		return page.Items
-	})
+	itemsOf := func(page *metav1.PartialObjectMetadataList) []metav1.PartialObjectMetadata { return page.Items }
+	return allPages(ctx, selector, client.List, itemsOf)
 }
 
 // allPages returns all items of a list, or none. It starts again if the API server has dropped the

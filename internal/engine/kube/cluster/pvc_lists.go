@@ -58,7 +58,8 @@ func (l *PVCLists) owner(ctx context.Context, c *Cluster, namespace string, ref 
 			defer cancel()
 		}
 		owners, err := in.list(limited, c)
-		if err != nil && ctx.Err() == nil && (IsUnreadable(err) || limited.Err() != nil) {
+		failedByItself := err != nil && ctx.Err() == nil
+		if failedByItself && (IsUnreadable(err) || limited.Err() != nil) {
 			return nil, &UnreadableOwnersError{in.gvk.GroupKind(), err}
 		}
 		return owners, err

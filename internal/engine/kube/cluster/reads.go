@@ -70,13 +70,15 @@ func (r request) once(ctx context.Context, send func() ([]unstructured.Unstructu
 	}
 	if !use.keep {
 		answer, ok := use.reads.take(r)
-		if counts := answer.absence == nil || use.withAbsence; ok && counts {
+		reusable := answer.absence == nil || use.withAbsence
+		if ok && reusable {
 			return answer.objects, answer.absence
 		}
 		return send()
 	}
 	answer, err := send()
-	if keepsAbsence := use.withAbsence && apierrors.IsNotFound(err); err == nil || keepsAbsence {
+	keepsAbsence := use.withAbsence && apierrors.IsNotFound(err)
+	if err == nil || keepsAbsence {
 		use.reads.put(r, answer, err)
 	}
 	return answer, err

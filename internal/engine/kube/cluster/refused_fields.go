@@ -44,10 +44,11 @@ func matchField(refusal, pointer, following string) []string {
 	pattern.WriteString(`(?:^|[\s\[])\.?`)
 	for i, token := range strings.Split(pointer, "/")[1:] {
 		name := regexp.QuoteMeta(jsonvalue.Unescape(token))
-		switch _, notIndex := strconv.Atoi(token); {
+		_, indexErr := strconv.Atoi(token)
+		switch {
 		case i == 0:
 			pattern.WriteString(name)
-		case notIndex != nil:
+		case indexErr != nil:
 			pattern.WriteString(`(?:\.` + name + `|\[` + name + `\])`)
 		default:
 			pattern.WriteString(`(?:\.` + name + `|\[` + name + `\]|\[[^\]"]*=(?:"(?:[^"\\]|\\.)*"|[^\]"])*\])`)

@@ -38,7 +38,8 @@ func RenewVersions(ctx context.Context, c *Cluster, t object.Type, live *unstruc
 			removed[entry.APIVersion] = !isServedAs(ctx, c, t, live, entry.APIVersion)
 		}
 		if removed[entry.APIVersion] {
-			entries[i].APIVersion, renews = current, true
+			entries[i].APIVersion = current
+			renews = true
 		}
 	}
 	if !renews {

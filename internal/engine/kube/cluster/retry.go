@@ -46,7 +46,8 @@ func retryable(err error, attempt int) bool {
 		// reads a token file again.
 		return attempt < 2
 	case Unreachable:
-		return attempt < 4 && !errors.Is(err, errNoAnswer) || attempt < 2
+		timedOut := errors.Is(err, errNoAnswer)
+		return (attempt < 4 && !timedOut) || attempt < 2
 	default:
 		return false
 	}

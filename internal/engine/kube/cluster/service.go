@@ -41,7 +41,9 @@ func ServiceOf(address string) (Service, bool) {
 // services/proxy.
 func (c *Cluster) FromService(ctx context.Context, from Service, limit int64) ([]byte, error) {
 	return retry(ctx, func() ([]byte, error) {
-		body, err := c.core.Get().AbsPath("/api/v1/namespaces", from.Namespace, "services", from.Name, "proxy", from.Path).Stream(ctx)
+		body, err := c.core.Get().
+			AbsPath("/api/v1/namespaces", from.Namespace, "services", from.Name, "proxy", from.Path).
+			Stream(ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -33,7 +33,9 @@ type bounded struct {
 
 // RoundTrip implements [http.RoundTripper].
 func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
-	if query := request.URL.Query(); query.Get("watch") == "true" || query.Get("follow") == "true" {
+	query := request.URL.Query()
+	isEndlessStream := query.Get("watch") == "true" || query.Get("follow") == "true"
+	if isEndlessStream {
 		return b.next.RoundTrip(request)
 	}
 	ctx, cancel := context.WithTimeout(request.Context(), b.limit)

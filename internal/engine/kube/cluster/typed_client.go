@@ -64,7 +64,8 @@ func (c typedClient) Delete(ctx context.Context, name string, options metav1.Del
 
 // locate marks an answer that is not about the object with the given name.
 func (c typedClient) locate(err error, name string) error {
-	if answer, ok := errors.AsType[*apierrors.StatusError](err); ok && (c.isOtherConflict(answer.ErrStatus, name) || c.isMisrouted(err)) {
+	answer, ok := errors.AsType[*apierrors.StatusError](err)
+	if ok && (c.isOtherConflict(answer.ErrStatus, name) || c.isMisrouted(err)) {
 		return unrelatedError{err}
 	}
 	return err

@@ -67,7 +67,8 @@ func (c *Catalog) unmapped(ctx context.Context, gvk schema.GroupVersionKind) (fo
 		return found, false, undiscovered(gv, err)
 	}
 	for _, resource := range list.APIResources {
-		if resource.Kind == gvk.Kind && !strings.Contains(resource.Name, "/") {
+		isSubresource := strings.Contains(resource.Name, "/")
+		if resource.Kind == gvk.Kind && !isSubresource {
 			return object.Type{GVK: gvk, Resource: gv.WithResource(resource.Name), Namespaced: resource.Namespaced}, true, nil
 		}
 	}
@@ -114,7 +115,8 @@ func (c *Catalog) MissingVerbs(ctx context.Context, t object.Type) ([]string, er
 	}
 	for _, resource := range list.APIResources {
 		if resource.Name == t.Resource.Resource {
-			return slices.DeleteFunc(slices.Clone(lastingVerbs), func(verb string) bool { return slices.Contains(resource.Verbs, verb) }), nil
+			isSupported := func(verb string) bool { return slices.Contains(resource.Verbs, verb) }
+			return slices.DeleteFunc(slices.Clone(lastingVerbs), isSupported), nil
 		}
 	}
 	return nil, nil

@@ -20,7 +20,7 @@ func IsUndiscovered(err error) bool { return errors.Is(err, errUndiscovered) }
 // IsUnreadable reports whether an error says that the API server works, but cannot serve one type now.
 func IsUnreadable(err error) bool {
 	reason := ReasonOf(err)
-	return reason == Webhook || reason == Transient || reason == Other && IsUndiscovered(err)
+	return reason == Webhook || reason == Transient || (reason == Other && IsUndiscovered(err))
 }
 
 // IsConversionFailure reports whether an error says that the conversion webhook of a type has failed.

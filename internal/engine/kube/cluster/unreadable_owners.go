@@ -34,7 +34,8 @@ func SkipUnreadableOwners(ctx context.Context, skip bool) context.Context {
 func (e *UnreadableOwnersError) about(ctx context.Context, id object.ID) error {
 	skip, _ := ctx.Value(skipOwnersKey{}).(bool)
 	broken := IsConversionFailure(e.cause) || IsUndiscovered(e.cause)
-	if skip || broken && domainOf(e.kind.Group) != domainOf(id.Group) {
+	ofOtherProject := domainOf(e.kind.Group) != domainOf(id.Group)
+	if skip || (broken && ofOtherProject) {
 		return nil
 	}
 	return fmt.Errorf("the provider cannot tell which PVCs a deletion of %s would take along: %w. "+

@@ -55,7 +55,8 @@ func (warningHandler) HandleWarningHeaderWithContext(ctx context.Context, code i
 	const ofKubernetes = 299
 	w, collects := ctx.Value(warningsKey{}).(*Warnings)
 	id, writes := ctx.Value(subjectKey{}).(object.ID)
-	if !collects || !writes || code != ofKubernetes || text == "" {
+	isWarning := code == ofKubernetes && text != ""
+	if !collects || !writes || !isWarning {
 		return
 	}
 	if id.Kind == "CustomResourceDefinition" && strings.Contains(text, "unrecognized format") {

@@ -81,7 +81,8 @@ func merge(ctx context.Context, feeds []feed) <-chan Event {
 					events <- Event{Type: Refused, Err: err}
 				case err == nil && !isSynced:
 					isSynced = true
-					if synced.Add(1) == int64(len(feeds)) {
+					syncedFeeds := synced.Add(1)
+					if syncedFeeds == int64(len(feeds)) {
 						events <- Event{Type: Synced}
 					}
 				}

@@ -45,11 +45,15 @@ func (c *Changes) compare(path string, before, after map[string]any) {
 		c.Stricter = append(c.Stricter, fmt.Sprintf("%s.%v", path, name))
 	}
 	c.compareProperties(path, before, after)
-	if was, is := jsonvalue.MapIn(before, "items"), jsonvalue.MapIn(after, "items"); was != nil && is != nil {
-		c.compare(path+"[]", was, is)
+	oldItems := jsonvalue.MapIn(before, "items")
+	newItems := jsonvalue.MapIn(after, "items")
+	if oldItems != nil && newItems != nil {
+		c.compare(path+"[]", oldItems, newItems)
 	}
-	if was, is := jsonvalue.MapIn(before, "additionalProperties"), jsonvalue.MapIn(after, "additionalProperties"); was != nil && is != nil {
-		c.compare(path+".*", was, is)
+	oldValues := jsonvalue.MapIn(before, "additionalProperties")
+	newValues := jsonvalue.MapIn(after, "additionalProperties")
+	if oldValues != nil && newValues != nil {
+		c.compare(path+".*", oldValues, newValues)
 	}
 	if keepsAnyKey(before) && !keepsAnyKey(after) {
 		c.Removed = append(c.Removed, path+".*")
@@ -91,11 +95,20 @@ func isStricter(before, after map[string]any) bool {
 			return true
 		}
 	}
+	if hasTighterBounds(before, after) || len(gained(rulesOf(before), rulesOf(after))) > 0 {
+		return true
+	}
+
+	hasFewerChoices := after["enum"] != nil && (before["enum"] == nil || len(gained(after["enum"], before["enum"])) > 0)
+	if hasFewerChoices {
+		return true
+	}
+
+	hasNewFormat := after["type"] == "string" && after["format"] != nil && !sameJSON(before["format"], after["format"])
 	const listType = "x-kubernetes-list-type"
-	return hasTighterBounds(before, after) || len(gained(rulesOf(before), rulesOf(after))) > 0 ||
-		after["enum"] != nil && (before["enum"] == nil || len(gained(after["enum"], before["enum"])) > 0) ||
-		after["type"] == "string" && after["format"] != nil && !sameJSON(before["format"], after["format"]) ||
-		after[listType] == "set" && before[listType] != "set" || before["nullable"] == true && after["nullable"] != true
+	nowRefusesDuplicates := after[listType] == "set" && before[listType] != "set"
+	nowRefusesNull := before["nullable"] == true && after["nullable"] != true
+	return hasNewFormat || nowRefusesDuplicates || nowRefusesNull
 }
 
 func hasTighterBounds(before, after map[string]any) bool {
@@ -105,7 +118,9 @@ func hasTighterBounds(before, after map[string]any) bool {
 				continue
 			}
 			is, _ := strconv.ParseFloat(jsonText(after[prefix+bound]), 64)
-			if was, err := strconv.ParseFloat(jsonText(before[prefix+bound]), 64); err != nil || sign*is > sign*was {
+			was, err := strconv.ParseFloat(jsonText(before[prefix+bound]), 64)
+			isNewBound := err != nil
+			if isNewBound || sign*is > sign*was {
 				return true
 			}
 		}

@@ -20,7 +20,8 @@ func missingIn(live, manifest *unstructured.Unstructured, versions []string) []s
 	var missing []string
 	for _, field := range [][]string{{"spec", "scope"}, {"spec", "names", "kind"}} {
 		has, _, _ := unstructured.NestedString(live.Object, field...)
-		if needs, _, _ := unstructured.NestedString(manifest.Object, field...); has != needs {
+		needs, _, _ := unstructured.NestedString(manifest.Object, field...)
+		if has != needs {
 			missing = append(missing, fmt.Sprintf(".%s is %s, expected %s", strings.Join(field, "."), has, needs))
 		}
 	}
@@ -42,8 +43,10 @@ func missingIn(live, manifest *unstructured.Unstructured, versions []string) []s
 // compareSchemas lists the fields that the second schema lacks or declares with another type. The
 // parts of a missing field are not listed.
 func compareSchemas(path string, before, after map[string]any) []string {
-	if was, is := before["type"], after["type"]; was != nil && is != nil && was != is {
-		return []string{fmt.Sprintf("%s is of type %v, expected %v", path, is, was)}
+	neededType := before["type"]
+	actualType := after["type"]
+	if neededType != nil && actualType != nil && neededType != actualType {
+		return []string{fmt.Sprintf("%s is of type %v, expected %v", path, actualType, neededType)}
 	}
 	var lost []string
 	from, _ := before["properties"].(map[string]any)

@@ -42,7 +42,8 @@ func IsNewer(live, manifest *unstructured.Unstructured) bool {
 func currentVersions(live, manifest *unstructured.Unstructured) []string {
 	brought := servedVersions(manifest)
 	return slices.DeleteFunc(servedVersions(live), func(name string) bool {
-		return !slices.Contains(brought, name) && slices.ContainsFunc(brought, func(other string) bool { return precedes(name, other) })
+		isLater := func(other string) bool { return precedes(name, other) }
+		return !slices.Contains(brought, name) && slices.ContainsFunc(brought, isLater)
 	})
 }
 

@@ -50,7 +50,8 @@ func MigrationCommands(live, manifest *unstructured.Unstructured) []string {
 	kept := Versions(manifest)
 	storage := StorageVersion(live)
 	candidates := slices.Concat([]string{storage, StorageVersion(manifest)}, servedVersions(manifest))
-	at := slices.IndexFunc(candidates, func(version string) bool { return has[version] != nil && kept[version] != nil })
+	isInBoth := func(version string) bool { return has[version] != nil && kept[version] != nil }
+	at := slices.IndexFunc(candidates, isInBoth)
 	if at < 0 {
 		return nil
 	}
@@ -71,9 +72,11 @@ func storagePatch(live *unstructured.Unstructured, target string) string {
 	entries, _ := list.([]any)
 	var operations []map[string]any
 	for i, entry := range entries {
-		if version, _ := entry.(map[string]any); version["storage"] == true || version["name"] == target {
+		version, _ := entry.(map[string]any)
+		isTarget := version["name"] == target
+		if version["storage"] == true || isTarget {
 			path := "/spec/versions/" + strconv.Itoa(i) + "/storage"
-			operations = append(operations, map[string]any{"op": "add", "path": path, "value": version["name"] == target})
+			operations = append(operations, map[string]any{"op": "add", "path": path, "value": isTarget})
 		}
 	}
 	return jsonText(operations)

@@ -14,8 +14,11 @@ func Mask(text string) string {
 	text = tokenLike.ReplaceAllLiteralString(object.StripCredentials(text), redact.Redacted)
 	for _, assignment := range assignments {
 		text = assignment.ReplaceAllStringFunc(text, func(found string) string {
-			if parts := assignment.FindStringSubmatch(found); redact.IsCredential(strings.TrimSpace(parts[1])) {
-				return parts[1] + parts[2] + redact.Redacted
+			parts := assignment.FindStringSubmatch(found)
+			name := parts[1]
+			separator := parts[2]
+			if redact.IsCredential(strings.TrimSpace(name)) {
+				return name + separator + redact.Redacted
 			}
 			return found
 		})

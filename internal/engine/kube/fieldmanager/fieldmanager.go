@@ -55,7 +55,8 @@ func (r Roles) Of(entry metav1.ManagedFieldsEntry) Role {
 // IsAdopted reports whether an adoption takes over the fields of an entry. The name of Argo CD's field manager
 // also stands for its second one.
 func (r Roles) IsAdopted(entry metav1.ManagedFieldsEntry) bool {
-	return HasPrefix(entry, r.Adopted...) || isArgoCDSync(entry) && HasPrefix(metav1.ManagedFieldsEntry{Manager: argoCD}, r.Adopted...)
+	adoptsArgoCD := HasPrefix(metav1.ManagedFieldsEntry{Manager: argoCD}, r.Adopted...)
+	return HasPrefix(entry, r.Adopted...) || (isArgoCDSync(entry) && adoptsArgoCD)
 }
 
 // IsController reports whether an entry is of an [Other] manager that has written the object itself. Writing
@@ -69,7 +70,8 @@ func (r Roles) IsController(entry metav1.ManagedFieldsEntry) bool {
 func (r Roles) Among(all []metav1.ManagedFieldsEntry, entry metav1.ManagedFieldsEntry) Role {
 	role := r.Of(entry)
 	reports := func(e metav1.ManagedFieldsEntry) bool { return e.Manager == entry.Manager && e.Subresource == "status" }
-	if role == Tool && entry.Operation == metav1.ManagedFieldsOperationUpdate && slices.ContainsFunc(all, reports) {
+	isUpdateByTool := role == Tool && entry.Operation == metav1.ManagedFieldsOperationUpdate
+	if isUpdateByTool && slices.ContainsFunc(all, reports) {
 		return Other
 	}
 	return role

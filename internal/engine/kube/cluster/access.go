@@ -35,16 +35,20 @@ func (c *Cluster) May(ctx context.Context, access Permission) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+
 	asked := &unstructured.Unstructured{Object: content}
 	asked.SetGroupVersionKind(accessReviews.GVK)
+	// A review is a question. The API server fills in its status, and stores nothing.
 	answer, err := c.Create(ctx, accessReviews, asked, Persist)
 	if err != nil {
 		return false, err
 	}
+
 	allowed, _, err := unstructured.NestedBool(answer.Object, "status", "allowed")
 	return allowed, err
 }
 
+// accessReviews is the type of SelfSubjectAccessReviews. It is built in, so it needs no discovery.
 var accessReviews = object.Type{
 	GVK:      authorizationv1.SchemeGroupVersion.WithKind("SelfSubjectAccessReview"),
 	Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectaccessreviews"),

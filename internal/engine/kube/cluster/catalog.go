@@ -12,8 +12,8 @@ import (
 	"k8s.io/client-go/restmapper"
 )
 
-// Catalog says what an API server offers: its version, its types and their schemas. It reads each
-// of them only once. It is safe for concurrent use.
+// Catalog says what an API server offers: its version, its types and their schemas. It caches them, until
+// [Catalog.ForgetTypes] or [Catalog.Rediscover] discards what may have changed. It is safe for concurrent use.
 type Catalog struct {
 	discovery *discovery.DiscoveryClient
 	cached    discovery.CachedDiscoveryInterfaceWithContext
@@ -38,6 +38,7 @@ func (c *Catalog) Version(ctx context.Context) (string, error) {
 	if c.version != "" {
 		return c.version, nil
 	}
+
 	info, err := c.discovery.ServerVersionWithContext(ctx)
 	if err != nil {
 		return "", err
@@ -53,7 +54,8 @@ func (c *Catalog) APIVersions(ctx context.Context) ([]string, error) {
 	if err != nil && !discovery.IsGroupDiscoveryFailedError(err) {
 		return nil, err
 	}
-	versions := metav1.ExtractGroupVersions(&metav1.APIGroupList{Groups: deref(groups)})
+
+	versions := metav1.ExtractGroupVersions(&metav1.APIGroupList{Groups: groupValues(groups)})
 	for _, list := range resources {
 		for _, resource := range list.APIResources {
 			versions = append(versions, list.GroupVersion+"/"+resource.Kind)
@@ -63,7 +65,7 @@ func (c *Catalog) APIVersions(ctx context.Context) ([]string, error) {
 	return slices.Compact(versions), nil
 }
 
-func deref(groups []*metav1.APIGroup) []metav1.APIGroup {
+func groupValues(groups []*metav1.APIGroup) []metav1.APIGroup {
 	all := make([]metav1.APIGroup, 0, len(groups))
 	for _, group := range groups {
 		all = append(all, *group)
@@ -71,7 +73,7 @@ func deref(groups []*metav1.APIGroup) []metav1.APIGroup {
 	return all
 }
 
-// ForgetTypes discards the discovered types and schemas. Call it after writing a
+// ForgetTypes discards the discovered types, and the schemas of all but the built-in ones. Call it after writing a
 // CustomResourceDefinition or an APIService.
 func (c *Catalog) ForgetTypes(ctx context.Context) {
 	c.mapper.ResetWithContext(ctx)

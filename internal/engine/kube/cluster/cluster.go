@@ -24,16 +24,18 @@ type Cluster struct {
 	config   *rest.Config
 	dynamic  dynamic.Interface
 	metadata metadata.Interface
-	core     rest.Interface
+	// core reads the logs of pods, and files behind Services.
+	core rest.Interface
+	// throttle remembers the last answer "429 Too Many Requests".
 	throttle *throttle
-	// own is the connection with the provider's own identity; nil if it is this one.
-	own *Cluster
+	// impersonator is the connection from which [Cluster.As] has made this one. It is nil without impersonation.
+	impersonator *Cluster
 
 	mu sync.Mutex
 	// id is the identity of the cluster; empty until it is read.
 	id string
-	// given means that [Cluster.UseID] has set the identity.
-	given bool
+	// idIsConfigured means that [Cluster.UseID] has set the identity, so that it is never read from the cluster.
+	idIsConfigured bool
 }
 
 // AsManager returns the same connection for writes under the name of another field manager.
@@ -46,16 +48,18 @@ func (c *Cluster) AsManager(fieldManager string) *Cluster {
 		metadata:     c.metadata,
 		core:         c.core,
 		throttle:     c.throttle,
-		own:          c.own,
+		impersonator: c.impersonator,
 	}
 }
 
-// New returns a connection. It does not send a request yet.
+// New returns a connection that writes under the name of a field manager. It does not send a request yet.
 func New(config *rest.Config, fieldManager string) (*Cluster, error) {
 	config = boundRequests(config, requestLimit)
 	config.WarningHandlerWithContext = warningHandler{}
 	throttle := &throttle{}
 	throttle.watch(config)
+
+	// All clients below share this one, and so its connections and credentials.
 	client, err := newHTTPClient(config)
 	if err != nil {
 		return nil, err
@@ -76,6 +80,7 @@ func New(config *rest.Config, fieldManager string) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	return &Cluster{
 		fieldManager: fieldManager,
 		config:       config,
@@ -87,8 +92,8 @@ func New(config *rest.Config, fieldManager string) (*Cluster, error) {
 	}, nil
 }
 
-// As returns a connection that impersonates another user. It shares the discovered types and
-// schemas, which are read with the identity of this connection.
+// As returns a connection that impersonates another user, such as the service account of a component. Types, schemas,
+// logs and files behind Services are still read with the identity of this connection.
 func (c *Cluster) As(user string) (*Cluster, error) {
 	config := rest.CopyConfig(c.config)
 	config.Impersonate = rest.ImpersonationConfig{UserName: user}
@@ -96,13 +101,14 @@ func (c *Cluster) As(user string) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	actor := &Cluster{
 		fieldManager: c.fieldManager,
 		config:       config,
 		Catalog:      c.Catalog,
 		core:         c.core,
 		throttle:     c.throttle,
-		own:          c,
+		impersonator: c,
 	}
 	actor.dynamic, err = newDynamic(config, client)
 	if err != nil {
@@ -134,19 +140,22 @@ func (c *Cluster) IsIdentified() bool {
 	return c.id != ""
 }
 
-// ConfirmID reads the identity of the cluster again. It returns [ErrDifferentCluster] if the
-// identity has changed.
+// ConfirmID reads the identity of the cluster again. It returns [ErrDifferentCluster] if the identity has changed, as
+// when another cluster has got the same address. Call it only after [Cluster.ID].
 func (c *Cluster) ConfirmID(ctx context.Context) error {
 	c.mu.Lock()
 	known := c.id
-	given := c.given
+	isConfigured := c.idIsConfigured
 	c.mu.Unlock() // Each step of each component asks for the identity, and must not wait for this request.
-	if given {
+	if isConfigured {
+		// The user has configured the identity, so the UID of kube-system says nothing about it.
 		return nil
 	}
+
 	id, err := c.readID(ctx)
 	if err == nil && id != known {
-		err = fmt.Errorf("%w: its ID, the UID of the namespace kube-system, was %s and is now %s", ErrDifferentCluster, known, id)
+		err = fmt.Errorf("%w: its ID, the UID of the namespace kube-system, was %s and is now %s",
+			ErrDifferentCluster, known, id)
 	}
 	return err
 }
@@ -155,6 +164,7 @@ func (c *Cluster) ConfirmID(ctx context.Context) error {
 // was running.
 var ErrDifferentCluster = errors.New("the cluster has changed during this run")
 
+// readID returns the UID of the namespace kube-system, which lasts as long as the cluster.
 func (c *Cluster) readID(ctx context.Context) (string, error) {
 	ns, err := retry(ctx, func() (*metav1.PartialObjectMetadata, error) {
 		return c.metadata.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).
@@ -172,7 +182,7 @@ func (c *Cluster) UseID(id string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.id = id
-	c.given = true
+	c.idIsConfigured = true
 }
 
 // Dynamic returns the underlying client, with which tests act as other users.

@@ -76,30 +76,36 @@ type Exec struct {
 	Env        map[string]string
 }
 
-// IsEmpty reports whether nothing is configured.
+// IsEmpty reports whether the configuration has neither a source of a connection nor credentials. The fallback does
+// not count.
 func (c Config) IsEmpty() bool {
 	return !c.hasKubeconfig() && !c.InCluster && c.Host == "" && !c.hasCredentials()
 }
 
-// Secrets returns the values of the configuration that must not be printed.
+// Secrets returns the values of the configuration that must not be printed. It reads no file, so it lacks the
+// credentials in the files of ConfigPaths.
 func (c Config) Secrets() []string {
 	all := []string{c.Token, c.Password, c.ClientKey, c.Fallback.Token, c.Fallback.Password, c.Fallback.ClientKey}
+
 	for _, proxy := range []string{c.ProxyURL, c.Fallback.ProxyURL} {
 		if parsed, err := url.Parse(proxy); err == nil && parsed.User != nil {
 			password, _ := parsed.User.Password()
 			all = append(all, password)
 		}
 	}
+
 	if c.Exec != nil {
 		all = slices.AppendSeq(all, maps.Values(c.Exec.Env))
 	}
+	// [Config.REST] reports a kubeconfig that cannot be parsed, without quoting it.
 	if kubeconfig, err := clientcmd.Load([]byte(c.ConfigRaw)); err == nil {
 		all = append(all, secretsIn(kubeconfig)...)
 	}
+
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 
-// secretsIn returns the credentials in a kubeconfig.
+// secretsIn returns the tokens, passwords and keys in a kubeconfig, and the environment of its credential plugins.
 func secretsIn(kubeconfig *api.Config) []string {
 	var all []string
 	for _, user := range kubeconfig.AuthInfos {
@@ -132,44 +138,56 @@ var ErrNotConfigured = errors.New("no cluster is configured")
 // together. The result always names a server; client-go's default, localhost, is never used.
 func (c Config) REST() (*rest.Config, error) {
 	if !c.hasKubeconfig() && !c.InCluster && c.Host == "" {
+		// Nothing names a server.
 		return nil, errors.Join(ErrNotConfigured, c.Check())
 	}
-	rules, kubeconfig, err := c.load()
+
+	rules, kubeconfig, err := c.loadKubeconfig()
 	if err := errors.Join(c.Check(), err); err != nil {
 		return nil, err
 	}
-	chosen, err := c.choose(kubeconfig)
+
+	// Begin with the cluster and the user of the kubeconfig, or with those of the pod. Check has refused both
+	// together.
+	chosen, err := c.chooseEntries(kubeconfig)
 	if c.InCluster {
-		chosen, err = c.ofPod(podFiles)
+		chosen, err = c.podEntries(podFiles)
 	}
 	if err != nil {
 		return nil, err
 	}
+
+	// The options take precedence over these entries. The environment only fills in what is still unset, and only that
+	// part of it is checked.
 	chosen.override(c.Connection)
-	gaps := chosen.gaps(c.Fallback, c.hasCredentials())
-	chosen.override(gaps)
-	if err := errors.Join(c.checkConnection(gaps), c.checkChosen(chosen)); err != nil {
+	fallback := chosen.keepUnset(c.Fallback, c.hasCredentials())
+	chosen.override(fallback)
+	if err := errors.Join(c.checkConnection(fallback), c.checkChosen(chosen)); err != nil {
 		return nil, err
 	}
-	config, err := chosen.rest(rules)
+
+	config, err := chosen.restConfig(rules)
 	if err == nil && c.EKS != nil {
+		// A kubeconfig cannot express this login, so a transport adds the token to each request.
 		config.Wrap(newRenewedToken(c.EKS.token).wrap)
 	}
 	return config, err
 }
 
-// rest passes the chosen entries to clientcmd, as a kubeconfig with a single context.
-func (e entries) rest(rules clientcmd.ConfigAccess) (*rest.Config, error) {
+// restConfig passes the chosen entries to clientcmd, as a kubeconfig with a single context.
+func (e entries) restConfig(rules clientcmd.ConfigAccess) (*rest.Config, error) {
 	const only = "component"
 	kubeconfig := api.NewConfig()
 	kubeconfig.Clusters[e.clusterName] = &e.cluster
 	kubeconfig.AuthInfos[e.userName] = &e.user
 	kubeconfig.Contexts[only] = &api.Context{Cluster: e.clusterName, AuthInfo: e.userName}
+
 	builder := clientcmd.NewNonInteractiveClientConfig(*kubeconfig, only, &clientcmd.ConfigOverrides{}, rules)
 	config, err := builder.ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("the configuration of the cluster cannot be used: %w", err)
 	}
+
 	Tune(config)
 	return config, nil
 }
@@ -183,7 +201,7 @@ func Tune(config *rest.Config) {
 	config.Timeout = 0
 }
 
-// override replaces entries with the options of a connection that are set.
+// override replaces the settings from the kubeconfig with those options of a connection that are set.
 func (e *entries) override(c Connection) {
 	if c.Host != "" {
 		e.cluster.Server = serverURL(c.Host)
@@ -191,6 +209,7 @@ func (e *entries) override(c Connection) {
 		e.cluster.TLSServerName = ""
 	}
 	if c.Insecure || c.ClusterCACertificate != "" {
+		// Either option replaces both settings, because client-go refuses a CA together with insecure.
 		e.cluster.InsecureSkipTLSVerify = c.Insecure
 		e.cluster.CertificateAuthority = ""
 		e.cluster.CertificateAuthorityData = []byte(c.ClusterCACertificate)
@@ -206,12 +225,13 @@ func (e *entries) override(c Connection) {
 	}
 }
 
-// gaps returns the options of a connection that the entries do not set themselves. loggedIn means
-// that there are credentials, even if the entries contain none.
-func (e *entries) gaps(c Connection, loggedIn bool) Connection {
+// keepUnset returns a connection without the options that the entries already set. loggedIn means that the provider's
+// options have credentials. The entries do not show that for a login to EKS.
+func (e *entries) keepUnset(c Connection, loggedIn bool) Connection {
 	if e.cluster.Server != "" {
 		c.Host = ""
 	}
+	// Insecure and the CA are one decision: how to verify the server.
 	hasCA := e.cluster.CertificateAuthority != "" || len(e.cluster.CertificateAuthorityData) > 0
 	if e.cluster.InsecureSkipTLSVerify || hasCA {
 		c.Insecure = false
@@ -223,6 +243,7 @@ func (e *entries) gaps(c Connection, loggedIn bool) Connection {
 	if e.cluster.ProxyURL != "" {
 		c.ProxyURL = ""
 	}
+	// Credentials are never mixed from two places.
 	if loggedIn || e.hasCredentials() {
 		c.Token = ""
 		c.Username = ""
@@ -251,15 +272,18 @@ func (e *entries) setCredentials(c Connection) {
 	}
 }
 
+// hasCredentials reports whether any option for a login is set, even if it is incomplete.
 func (c Connection) hasCredentials() bool {
 	return c.Token != "" || c.Username != "" || c.Password != "" || c.ClientCertificate != "" || c.ClientKey != "" ||
 		c.Exec != nil || c.EKS != nil
 }
 
+// config returns the exec entry of a kubeconfig's user, or nil if no plugin is configured.
 func (e *Exec) config() *api.ExecConfig {
 	if e == nil {
 		return nil
 	}
+
 	config := &api.ExecConfig{
 		APIVersion:      e.APIVersion,
 		Command:         e.Command,

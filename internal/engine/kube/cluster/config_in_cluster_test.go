@@ -18,11 +18,11 @@ func TestThePodsOwnAccount(t *testing.T) {
 	}
 	t.Setenv("KUBERNETES_SERVICE_HOST", "fd00::1")
 	t.Setenv("KUBERNETES_SERVICE_PORT", "6443")
-	chosen, err := Config{InCluster: true}.ofPod(files)
+	chosen, err := Config{InCluster: true}.podEntries(files)
 	if err != nil {
 		t.Fatal(err)
 	}
-	rest, err := chosen.rest(nil)
+	rest, err := chosen.restConfig(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +30,7 @@ func TestThePodsOwnAccount(t *testing.T) {
 		t.Errorf("the connection is %s, %s, %s", rest.Host, rest.BearerTokenFile, rest.CAFile)
 	}
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
-	if _, err := (Config{InCluster: true}).ofPod(files); err == nil || !strings.Contains(err.Error(), "does not run in a pod") {
+	if _, err := (Config{InCluster: true}).podEntries(files); err == nil || !strings.Contains(err.Error(), "does not run in a pod") {
 		t.Errorf("the error is %v", err)
 	}
 }

@@ -16,9 +16,10 @@ func FromKubeconfig(text, fieldManager string) (*Cluster, error) {
 		// The parser quotes the text, which contains credentials.
 		return nil, errors.New("the kubeconfig is not valid")
 	}
-	if err := selfContained(config); err != nil {
+	if err := checkSelfContained(config); err != nil {
 		return nil, err
 	}
+
 	rest, err := clientcmd.NewDefaultClientConfig(*config, &clientcmd.ConfigOverrides{}).ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("the kubeconfig is incomplete: %w", err)
@@ -27,7 +28,8 @@ func FromKubeconfig(text, fieldManager string) (*Cluster, error) {
 	return New(rest, fieldManager)
 }
 
-// KubeconfigSecrets returns the credentials in the text of a kubeconfig.
+// KubeconfigSecrets returns the credentials in the text of a kubeconfig, so that messages can mask them. It returns
+// nil for an invalid text, which [FromKubeconfig] refuses without quoting it.
 func KubeconfigSecrets(text string) []any {
 	config, err := clientcmd.Load([]byte(text))
 	if err != nil {
@@ -40,8 +42,9 @@ func KubeconfigSecrets(text string) []any {
 	return all
 }
 
-// selfContained returns an error if a kubeconfig runs programs or refers to files.
-func selfContained(config *api.Config) error {
+// checkSelfContained returns an error if a kubeconfig runs programs or refers to files. With these, its author could
+// run code on this machine, or have its files sent to a server.
+func checkSelfContained(config *api.Config) error {
 	var problems []error
 	for name, user := range config.AuthInfos {
 		switch {
@@ -51,6 +54,7 @@ func selfContained(config *api.Config) error {
 			problems = append(problems, fmt.Errorf("the kubeconfig refers to files for user %q: embed their content instead", name))
 		}
 	}
+
 	for name, cluster := range config.Clusters {
 		if cluster.CertificateAuthority != "" {
 			problems = append(problems, fmt.Errorf("the kubeconfig refers to a file for cluster %q: embed its content instead", name))

@@ -17,8 +17,10 @@ import (
 // object three times and a list five times, which dominates the refresh of large CRDs.
 func newDynamic(config *rest.Config, client *http.Client) (dynamic.Interface, error) {
 	config = dynamic.ConfigFor(config)
+	// As in dynamic.NewForConfigAndClient, each request brings its own group and version.
 	config.GroupVersion = nil
 	config.NegotiatedSerializer = onceNegotiator{config.NegotiatedSerializer}
+
 	requests, err := rest.UnversionedRESTClientForConfigAndClient(config, client)
 	if err != nil {
 		return nil, err
@@ -29,6 +31,7 @@ func newDynamic(config *rest.Config, client *http.Client) (dynamic.Interface, er
 // onceNegotiator offers a [onceSerializer] for JSON.
 type onceNegotiator struct{ runtime.NegotiatedSerializer }
 
+// SupportedMediaTypes returns the serializers of client-go, with that for JSON wrapped.
 func (n onceNegotiator) SupportedMediaTypes() []runtime.SerializerInfo {
 	types := slices.Clone(n.NegotiatedSerializer.SupportedMediaTypes())
 	for i := range types {
@@ -43,9 +46,14 @@ func (n onceNegotiator) SupportedMediaTypes() []runtime.SerializerInfo {
 // as errors and invalid answers.
 type onceSerializer struct{ runtime.Serializer }
 
-func (s onceSerializer) Decode(data []byte, defaults *schema.GroupVersionKind, into runtime.Object) (runtime.Object, *schema.GroupVersionKind, error) {
+// Decode implements [runtime.Decoder]. into is nil if the caller leaves the Go type of the result to the decoder.
+func (s onceSerializer) Decode(
+	data []byte, defaults *schema.GroupVersionKind, into runtime.Object,
+) (runtime.Object, *schema.GroupVersionKind, error) {
 	found := &unstructured.Unstructured{}
 	err := json.Unmarshal(data, &found.Object)
+
+	// A Status is the answer to a failed request or to a deletion, and client-go needs it as a typed value.
 	gvk := found.GroupVersionKind()
 	isObjectOrList := gvk.Version != "" && gvk.Kind != "" && gvk.Kind != "Status"
 	if err == nil && isObjectOrList {
@@ -62,10 +70,12 @@ func (s onceSerializer) Decode(data []byte, defaults *schema.GroupVersionKind, i
 			}
 		}
 	}
+
 	return s.Serializer.Decode(data, defaults, into)
 }
 
-// withItemTypes gives the items of a list their type, which the API server omits for built-in ones.
+// withItemTypes gives the items of a list their kind and apiVersion, which the API server omits for built-in types. It
+// also drops the raw copy of the items, as the decoder of client-go does.
 func withItemTypes(list unstructured.UnstructuredList) unstructured.UnstructuredList {
 	delete(list.Object, "items")
 	for i := range list.Items {

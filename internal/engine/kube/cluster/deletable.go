@@ -21,15 +21,18 @@ func AllGroups(schema.GroupVersion) bool { return true }
 // listed and deleted. Objects of other types, such as metrics, are computed. It does not use the cache,
 // and fails if a selected group does not answer.
 //
-// Callers of these functions act on what they do not find. So each answer is complete, or an error.
+// Callers act on what they do not find: they may delete a Namespace that seems to be empty. So the answer is
+// complete, or an error.
 func (c *Catalog) DeletableTypes(ctx context.Context, selected func(schema.GroupVersion) bool) ([]object.Type, error) {
 	lists, err := discovery.ServerPreferredResourcesWithContext(ctx, c.discovery)
 	if failed, partial := discovery.GroupDiscoveryFailedErrorGroups(err); partial {
+		// Some aggregated API servers do not answer. That only matters for selected groups that store objects.
 		err = firstFailure(failed, selected)
 	}
 	if err != nil {
 		return nil, err
 	}
+
 	var types []object.Type
 	for _, list := range lists {
 		gv, err := schema.ParseGroupVersion(list.GroupVersion)
@@ -50,10 +53,12 @@ func (c *Catalog) DeletableTypes(ctx context.Context, selected func(schema.Group
 	return types, nil
 }
 
-// firstFailure returns the error of the first selected group that may have deletable types.
+// firstFailure returns the error of a selected group that may have deletable types, or nil if none has failed. It
+// takes the first by name, so that the message is the same in each run.
 func firstFailure(failed map[schema.GroupVersion]error, selected func(schema.GroupVersion) bool) error {
 	var unknown []schema.GroupVersion
 	for gv, err := range failed {
+		// Metrics are not stored, and a group that answers with 404 is no longer served.
 		if selected(gv) && !slices.Contains(metricsGroups, gv.Group) && !apierrors.IsNotFound(err) {
 			unknown = append(unknown, gv)
 		}
@@ -61,6 +66,7 @@ func firstFailure(failed map[schema.GroupVersion]error, selected func(schema.Gro
 	if len(unknown) == 0 {
 		return nil
 	}
+
 	first := slices.MinFunc(unknown, func(a, b schema.GroupVersion) int { return strings.Compare(a.String(), b.String()) })
 	return undiscovered(first, failed[first])
 }
@@ -68,19 +74,22 @@ func firstFailure(failed map[schema.GroupVersion]error, selected func(schema.Gro
 // metricsGroups are the aggregated APIs that Kubernetes defines as read-only.
 var metricsGroups = []string{"metrics.k8s.io", "custom.metrics.k8s.io", "external.metrics.k8s.io"}
 
-// undiscovered returns the error about a group whose types are not known.
+// undiscovered returns the error about a group whose types are not known. [IsUndiscovered] recognises it.
 func undiscovered(gv schema.GroupVersion, cause error) error {
 	return &undiscoveredError{fmt.Errorf("the API server that serves %s %w: %w", gv, errUndiscovered, cause)}
 }
 
-// undiscoveredError makes one problem of an error with two causes.
+// undiscoveredError wraps an error that has two causes. Without it, code that splits joined errors would report each
+// cause as a problem of its own.
 type undiscoveredError struct{ error }
 
 func (e *undiscoveredError) Unwrap() error { return e.error }
 
-// ListStored is like [Cluster.ListMetadata] for a type that was served a moment ago. The list is also
-// empty if a custom type no longer exists, or if the API server cannot list objects of the type at all.
-func (c *Cluster) ListStored(ctx context.Context, t object.Type, namespace, selector string) ([]metav1.PartialObjectMetadata, error) {
+// ListStored is like [Cluster.ListMetadata] for a type that was served a moment ago. The list is also empty if the
+// type's CRD has been deleted since, or if the API server cannot list objects of the type at all.
+func (c *Cluster) ListStored(
+	ctx context.Context, t object.Type, namespace, selector string,
+) ([]metav1.PartialObjectMetadata, error) {
 	list, err := c.ListMetadata(ctx, t, namespace, selector)
 	// A built-in type does not disappear, so its 404 is the answer of a proxy.
 	typeIsGone := apierrors.IsNotFound(err) && !object.IsBuiltin(t.Resource.Group)

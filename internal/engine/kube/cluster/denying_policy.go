@@ -45,7 +45,8 @@ func (c *Cluster) notePolicy(ctx context.Context, t object.Type, namespace, name
 		return err
 	}
 
-	// Another webhook may answer "[hunter2] is weak", which looks like a message of Gatekeeper.
+	// What looks like the name of a policy may be a value of the Secret. Another webhook may answer "[hunter2] is
+	// weak", which looks like a message of Gatekeeper.
 	policy := policyIn(err)
 	if policy == "" || occursIn(sent, policy) {
 		return err
@@ -54,6 +55,7 @@ func (c *Cluster) notePolicy(ctx context.Context, t object.Type, namespace, name
 	// The webhook also sees the values that the request does not send, such as the former password.
 	live, readErr := readAgain(ctx, c, t, namespace, name)
 	if readErr != nil && !IsGone(readErr) {
+		// Without the live values, the name is not known to be safe.
 		return err
 	}
 	if readErr == nil && occursIn(valuesOfSecret(live), policy) {

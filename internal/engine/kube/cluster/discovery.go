@@ -16,26 +16,28 @@ func newDiscovery(config *rest.Config, client *http.Client) (*discovery.Discover
 	retrying := *client
 	next := client.Transport
 	if next == nil {
+		// That is what an http.Client without a transport uses.
 		next = http.DefaultTransport
 	}
-	retrying.Transport = &paired{next: repeated{next}}
+	retrying.Transport = &apisPrefetcher{next: retryTransport{next}}
 	return discovery.NewDiscoveryClientForConfigAndClient(config, &retrying)
 }
 
-// repeated is a transport that repeats reading requests, as [retry] does. It makes only a few
-// attempts: one broken aggregated API server must not delay the others.
-type repeated struct{ next http.RoundTripper }
+// retryTransport repeats reading requests, as [retry] does. It makes only a few attempts: one broken aggregated API
+// server must not delay the others.
+type retryTransport struct{ next http.RoundTripper }
 
 const discoveryAttempts = 4
 
 // RoundTrip implements [http.RoundTripper].
-func (t repeated) RoundTrip(request *http.Request) (*http.Response, error) {
+func (t retryTransport) RoundTrip(request *http.Request) (*http.Response, error) {
 	pace := backoff()
 	for attempt := 1; ; attempt++ {
-		response, err := whole(t.next.RoundTrip(request))
-		if attempt == discoveryAttempts || !isPassing(response, err, attempt) {
+		response, err := bufferBody(t.next.RoundTrip(request))
+		if attempt == discoveryAttempts || !isWorthRetrying(response, err, attempt) {
 			return response, err
 		}
+
 		select {
 		case <-request.Context().Done():
 			return nil, request.Context().Err()
@@ -44,12 +46,14 @@ func (t repeated) RoundTrip(request *http.Request) (*http.Response, error) {
 	}
 }
 
-// whole reads the body of a response into memory, so that a broken stream is an error of the request.
-func whole(response *http.Response, err error) (*http.Response, error) {
+// bufferBody reads the body of a response into memory, so that a broken stream is an error of the request. It takes
+// the two results of a RoundTrip.
+func bufferBody(response *http.Response, err error) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
 	defer response.Body.Close()
+
 	content, err := io.ReadAll(response.Body)
 	if err != nil {
 		return nil, err
@@ -58,16 +62,18 @@ func whole(response *http.Response, err error) (*http.Response, error) {
 	return response, nil
 }
 
-// isPassing reports whether repeating a reading request may give another answer.
-func isPassing(response *http.Response, err error, attempt int) bool {
+// isWorthRetrying reports whether repeating a reading request may give another answer.
+func isWorthRetrying(response *http.Response, err error, attempt int) bool {
 	if err != nil {
 		return retryable(err, attempt)
 	}
+
 	switch response.StatusCode {
 	case http.StatusTooManyRequests, http.StatusInternalServerError, http.StatusBadGateway, http.StatusServiceUnavailable,
 		http.StatusGatewayTimeout:
 		return true
 	case http.StatusUnauthorized:
+		// One more attempt is enough: after a 401, the transport below gets new credentials if it can.
 		return attempt < 2
 	}
 	return false

@@ -7,7 +7,7 @@
 //
 // Every wait uses one informer, and does not trust its watch alone. Proxies refuse watches, hold them back, or
 // drop their bookmarks. The informers of client-go wait for a bookmark and never notice silence, so this package
-// has its own. kstatus only decides readiness.
+// has its own. The library kstatus only decides readiness, and does not watch.
 //
 // # Logins
 //
@@ -22,7 +22,9 @@
 //
 // The connection itself refuses to destroy data (guard.go). An apply passes the announced losses in its
 // context, and without them, nothing is approved. So a new feature cannot forget the check. For a StatefulSet
-// or a PV, the connection sends a dry run first, and ties the write to the version that it has checked.
+// or a PV, the connection sends a dry run first. If the verdict depends on the live object, [Cluster.Apply] and
+// [Cluster.SetField] tie the write to the version that was checked. Other writes, such as [Cluster.Merge], have
+// only the preconditions that their callers give them.
 //
 // # Map
 //

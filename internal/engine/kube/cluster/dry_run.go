@@ -11,4 +11,5 @@ func LacksDryRun(err error) bool {
 	return apierrors.IsBadRequest(err) && noDryRun.MatchString(Message(err, false))
 }
 
+// noDryRun matches refusals such as: admission webhook "x" does not support dry run.
 var noDryRun = regexp.MustCompile(`(?i)not support dry[ -]?run|dry[ -]?run is not supported`)

@@ -6,12 +6,14 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 )
 
-// EmptyObject returns an object without content that has the published schema of a kind; nil if that cannot be read.
+// EmptyObject returns an object without content, through which callers get at the schema of a kind. It returns nil if
+// the cluster publishes no schema for the kind, or if that cannot be read.
 func (c *Catalog) EmptyObject(kind schema.GroupVersionKind) *typed.TypedValue {
 	converter, known, err := c.schemas.typeConverter(kind.GroupVersion())
 	if err != nil || !known {
 		return nil
 	}
+
 	empty := &unstructured.Unstructured{}
 	empty.SetGroupVersionKind(kind)
 	found, _ := converter.ObjectToTyped(empty) // The document may not have the kind yet.

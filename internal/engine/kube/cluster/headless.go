@@ -15,12 +15,15 @@ type staysHeadlessError struct{ error }
 
 func (e staysHeadlessError) Unwrap() error { return e.error }
 
-// noteHeadless marks such a refusal for [IsImmutable]. A manifest that itself says None gets the same words from the
-// API server, but a recreation would delete the Service, and then fail.
+// noteHeadless turns such a refusal into a [staysHeadlessError], for [IsImmutable]. It returns other errors, and nil,
+// as they are.
 func noteHeadless(sent *unstructured.Unstructured, err error) error {
 	if err == nil || !strings.Contains(err.Error(), "may not be set to 'None'") {
 		return err
 	}
+
+	// A manifest that itself says None gets the same words from the API server. But a recreation would delete the
+	// Service, and then fail.
 	for _, pointer := range []string{"/spec/clusterIP", "/spec/clusterIPs/0"} {
 		if address, _ := jsonvalue.ValueAt(sent.Object, pointer); address == corev1.ClusterIPNone {
 			return err

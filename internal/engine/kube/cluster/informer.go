@@ -30,6 +30,7 @@ type Selection struct {
 	Namespace, Name, Labels string
 }
 
+// narrow returns the options of a list or watch request with the selectors for the labels and the name.
 func (s Selection) narrow(options metav1.ListOptions) metav1.ListOptions {
 	options.LabelSelector = s.Labels
 	if s.Name != "" {
@@ -51,7 +52,7 @@ type listPage interface {
 	metav1.ListInterface
 }
 
-// watchable is a client for whole objects, or for their metadata.
+// watchable is a client for whole objects, or for their metadata. Page is the type of its lists.
 type watchable[Page listPage] interface {
 	List(context.Context, metav1.ListOptions) (Page, error)
 	Watch(context.Context, metav1.ListOptions) (watch.Interface, error)
@@ -67,6 +68,7 @@ func feedOf[Page listPage](client watchable[Page], selected Selection) feed {
 	return clientFeed[Page]{client, selected}
 }
 
+// list implements [feed]. It reads all pages, which have the same resource version.
 func (f clientFeed[Page]) list(ctx context.Context) (all []metav1.Object, version string, err error) {
 	readPage := func(ctx context.Context, options metav1.ListOptions) (Page, error) {
 		return f.client.List(ctx, f.selected.narrow(options))
@@ -103,6 +105,7 @@ type informer struct {
 	// listed gets the result of each list, after the changes that the list has found.
 	listed func(error)
 
+	// known has the last version of each object that exists.
 	known map[types.NamespacedName]metav1.Object
 	// listing means that known is incomplete, because the changes of a list are being reported.
 	listing bool
@@ -111,6 +114,7 @@ type informer struct {
 // run calls the informer's functions, one at a time, until the context ends. If the cause is
 // [context.DeadlineExceeded], it lists once more, so that nothing times out without a last read.
 func (i *informer) run(ctx context.Context) {
+	// The pause begins with the list. So after a watch that has worked for a while, the next list follows at once.
 	for pause := shortestPause; ctx.Err() == nil; pause = min(2*pause, longestPause) {
 		next := time.After(pause)
 		version, ok := i.list(ctx)
@@ -122,6 +126,7 @@ func (i *informer) run(ctx context.Context) {
 		case <-next:
 		}
 	}
+
 	if errors.Is(context.Cause(ctx), context.DeadlineExceeded) {
 		last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastReadLimit)
 		defer cancel()
@@ -129,15 +134,19 @@ func (i *informer) run(ctx context.Context) {
 	}
 }
 
-// list reports how the current objects differ from the known ones.
+// list reads all objects, and reports how they differ from the known ones. It returns the resource version at which a
+// watch continues. ok is false if the list has failed.
 func (i *informer) list(ctx context.Context) (version string, ok bool) {
 	all, version, err := i.feed.list(ctx)
 	if err != nil {
+		// An error that comes from the end of the context says nothing about the cluster.
 		if ctx.Err() == nil {
 			i.listed(err)
 		}
 		return "", false
 	}
+
+	// Each listed object is removed from missing. What remains has been deleted since it was last seen.
 	missing := i.known
 	i.listing = true
 	i.known = make(map[types.NamespacedName]metav1.Object, len(all))
@@ -145,7 +154,7 @@ func (i *informer) list(ctx context.Context) (version string, ok bool) {
 		key := keyOf(obj)
 		i.known[key] = obj
 		old := missing[key]
-		// Some aggregated APIs have no resource versions.
+		// Some aggregated APIs have no resource versions, so their objects always count as changed.
 		unversioned := obj.GetResourceVersion() == ""
 		if old == nil || unversioned || old.GetResourceVersion() != obj.GetResourceVersion() {
 			i.changed(obj, false)
@@ -155,6 +164,7 @@ func (i *informer) list(ctx context.Context) (version string, ok bool) {
 	for _, obj := range missing {
 		i.changed(obj, true)
 	}
+
 	i.listing = false
 	i.listed(nil)
 	return version, true
@@ -167,11 +177,13 @@ func (i *informer) watch(ctx context.Context, version string) {
 	defer cancel()
 	silence := time.AfterFunc(longestSilence, cancel)
 	defer silence.Stop()
+
 	stream, err := i.feed.watch(ctx, version)
 	if err != nil {
 		return
 	}
 	defer stream.Stop()
+
 	for {
 		select {
 		case <-ctx.Done():
@@ -180,8 +192,10 @@ func (i *informer) watch(ctx context.Context, version string) {
 			obj, ok := e.Object.(metav1.Object)
 			switch {
 			case !ok || e.Type == watch.Error:
+				// The channel is closed, or the server has sent an error instead of an object.
 				return
 			case e.Type == watch.Bookmark:
+				// A bookmark is no change, and does not restart the timer for silence.
 				continue
 			case e.Type == watch.Deleted:
 				delete(i.known, keyOf(obj))

@@ -121,7 +121,7 @@ func TestABrokenWatchIsReplacedByLists(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				f := &fakeFeed{opens: c.opens, objects: "same@1 changed@1 deleted@1"}
-				events := drained(t, merge(t.Context(), []feed{f}))
+				events := drained(t, runInformers(t.Context(), []feed{f}))
 				wantEvents(t, events, "same", "changed", "deleted", "synced")
 				time.Sleep(time.Minute + time.Millisecond)
 				if lists, most := f.listCount(), int(time.Minute/c.within)+4; lists > most {
@@ -142,7 +142,7 @@ func TestAWorkingWatchNeedsOneList(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		stream := watch.NewRaceFreeFake()
 		f := &fakeFeed{opens: func(context.Context) (watch.Interface, error) { return stream, nil }}
-		events := drained(t, merge(t.Context(), []feed{f}))
+		events := drained(t, runInformers(t.Context(), []feed{f}))
 		wantEvents(t, events, "synced")
 		for version := range 10 {
 			time.Sleep(longestSilence - time.Second)
@@ -162,7 +162,7 @@ func TestOnlyATimeoutIsFollowedByALastRead(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			ctx, end := context.WithCancelCause(t.Context())
 			f := &fakeFeed{objects: "x@1"}
-			events := drained(t, merge(ctx, []feed{f}))
+			events := drained(t, runInformers(ctx, []feed{f}))
 			wantEvents(t, events, "x", "synced")
 			f.set("", nil)
 			end(cause)
@@ -185,7 +185,7 @@ func TestAwaitReadsOnceMoreAtTheDeadline(t *testing.T) {
 func TestAWatchIsSyncedWhenAllListsHaveSucceeded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		late := &fakeFeed{err: apierrors.NewServiceUnavailable("restarting")}
-		events := drained(t, merge(t.Context(), []feed{&fakeFeed{objects: "early@1"}, late}))
+		events := drained(t, runInformers(t.Context(), []feed{&fakeFeed{objects: "early@1"}, late}))
 		wantEvents(t, events, "early")
 		time.Sleep(time.Minute)
 		late.set("late@1", nil)
@@ -200,7 +200,7 @@ func TestALostLoginEndsEveryWait(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				f, began := &fakeFeed{objects: "x@1"}, time.Now()
-				events := drained(t, merge(t.Context(), []feed{f}))
+				events := drained(t, runInformers(t.Context(), []feed{f}))
 				wantEvents(t, events, "x", "synced")
 				ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 				defer cancel()

@@ -25,44 +25,50 @@ func (e *LoginError) Error() string { return e.Cause }
 func newHTTPClient(config *rest.Config) (*http.Client, error) {
 	config = rest.CopyConfig(config)
 	// client-go puts the transports that get credentials around this one.
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return sending{next} })
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return sentMarker{next} })
+
 	transport, err := rest.TransportFor(config)
 	if err != nil {
 		return nil, err
 	}
-	explainer := loggingIn{next: transport, plugin: &credentialPlugin{config: config}}
+
+	explainer := loginExplainer{next: transport, plugin: &credentialPlugin{config: config}}
 	return &http.Client{Transport: explainer, Timeout: config.Timeout}, nil
 }
 
-// sentKey is the key of the flag that [sending] sets for [loggingIn].
+// sentKey is the context key of the flag that [sentMarker] sets for [loginExplainer].
 type sentKey struct{}
 
-// sending is a transport that notes that a request has got its credentials.
-type sending struct{ next http.RoundTripper }
+// sentMarker is a transport that notes that a request has got its credentials, and is on its way to the server.
+type sentMarker struct{ next http.RoundTripper }
 
 // RoundTrip implements [http.RoundTripper].
-func (t sending) RoundTrip(request *http.Request) (*http.Response, error) {
+func (t sentMarker) RoundTrip(request *http.Request) (*http.Response, error) {
 	if sent, ok := request.Context().Value(sentKey{}).(*atomic.Bool); ok {
 		sent.Store(true)
 	}
 	return t.next.RoundTrip(request)
 }
 
-// loggingIn is a transport that explains the failure of a request which has not reached [sending].
-type loggingIn struct {
+// loginExplainer is a transport that turns the error of a request into a [*LoginError] if the request has not reached
+// [sentMarker]. Between the two, client-go only gets and adds credentials, and its errors have no type to tell.
+type loginExplainer struct {
 	next   http.RoundTripper
 	plugin *credentialPlugin
 }
 
 // RoundTrip implements [http.RoundTripper].
-func (t loggingIn) RoundTrip(request *http.Request) (*http.Response, error) {
+func (t loginExplainer) RoundTrip(request *http.Request) (*http.Response, error) {
 	ctx := request.Context()
 	sent := new(atomic.Bool)
 	response, err := t.next.RoundTrip(request.WithContext(context.WithValue(ctx, sentKey{}, sent)))
+
+	// A request that its caller has cancelled may not have been sent either, but says nothing about the login.
 	loginFailed := err != nil && !sent.Load() && ctx.Err() == nil
 	if !loginFailed {
 		return response, err
 	}
+
 	// Further lines are a general hint about plugins, or the whole answer of an identity provider.
 	cause, _, _ := strings.Cut(strings.TrimPrefix(err.Error(), "getting credentials: "), "\n")
 	if strings.HasPrefix(cause, "decoding stdout") {

@@ -19,9 +19,12 @@ import (
 // ErrLogLost means that the kubelet has removed the run of a container whose log was requested.
 var ErrLogLost = errors.New("the kubelet no longer has the log")
 
-// PodLog returns the last lines of a container's log, or of its previous run. It makes a single
-// attempt, because logs only help to explain an error.
-func (c *Cluster) PodLog(ctx context.Context, namespace, pod, container string, previous bool, lines int) (string, error) {
+// PodLog returns the last lines of a container's log, or of its previous run. It makes a single attempt, because logs
+// only help to explain an error. It asks for timestamps only to tell the container's lines from those of the kubelet,
+// and removes them.
+func (c *Cluster) PodLog(
+	ctx context.Context, namespace, pod, container string, previous bool, lines int,
+) (string, error) {
 	text, err := c.core.Get().
 		AbsPath("/api/v1/namespaces", namespace, "pods", pod, "log").
 		Param("container", container).
@@ -30,11 +33,13 @@ func (c *Cluster) PodLog(ctx context.Context, namespace, pod, container string, 
 		Param("limitBytes", strconv.Itoa(logBytes)).
 		Param("timestamps", "true").
 		DoRaw(ctx)
+
 	var log strings.Builder
 	for line := range bytes.Lines(text) {
 		log.Write(writtenByContainer(line))
 	}
 	if err == nil && len(text) > 0 && log.Len() == 0 {
+		// The answer has nothing from the container, so it is the kubelet's complaint.
 		return "", ErrLogLost
 	}
 	return log.String(), err
@@ -42,7 +47,9 @@ func (c *Cluster) PodLog(ctx context.Context, namespace, pod, container string, 
 
 // StreamLog opens the log of a container, beginning with its last lines. With follow, the stream
 // continues until the container or the context ends. Split it with [ScanLog].
-func (c *Cluster) StreamLog(ctx context.Context, namespace, pod, container string, lines int, follow bool) (io.ReadCloser, error) {
+func (c *Cluster) StreamLog(
+	ctx context.Context, namespace, pod, container string, lines int, follow bool,
+) (io.ReadCloser, error) {
 	return c.core.Get().
 		AbsPath("/api/v1/namespaces", namespace, "pods", pod, "log").
 		Param("container", container).

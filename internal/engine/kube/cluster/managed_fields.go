@@ -16,22 +16,26 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// TakeOver transfers fields of other managers to this provider, so that the next apply removes
-// those that it does not contain. takes selects the entries of managers. Of these, TakeOver
-// transfers the fields that are [Takeable] and not in keep.
+// TakeOver transfers fields of other managers to this provider, so that the next apply removes those that it does not
+// contain. takes selects the entries of managedFields. Of these, TakeOver transfers the fields that [Takeable] allows,
+// and so none that is in keep.
 //
-// It returns the object afterwards, and writes nothing if there is nothing to transfer. It fails with a
-// conflict if the object has changed since it was read.
+// It returns the object afterwards, and writes nothing if there is nothing to transfer. It fails with a conflict if
+// the object has changed since it was read.
 func (c *Cluster) TakeOver(
-	ctx context.Context, t object.Type, live *unstructured.Unstructured, takes func(metav1.ManagedFieldsEntry) bool, keep *fieldpath.Set,
+	ctx context.Context, t object.Type, live *unstructured.Unstructured,
+	takes func(metav1.ManagedFieldsEntry) bool, keep *fieldpath.Set,
 ) (*unstructured.Unstructured, error) {
 	updated := &unstructured.Unstructured{Object: map[string]any{}}
-	entries, leaving, err := split(live.GetManagedFields(), takes, keep)
-	if err != nil || len(leaving) == 0 {
+	entries, tempManagers, err := splitForTakeover(live.GetManagedFields(), takes, keep)
+	if err != nil || len(tempManagers) == 0 {
 		return live, err
 	}
+
+	// client-go merges the entries of the temporary managers into the entry of this provider's apply. It needs an
+	// object for that, but only reads and changes its managedFields.
 	updated.SetManagedFields(entries)
-	if err := csaupgrade.UpgradeManagedFields(updated, leaving, c.fieldManager); err != nil {
+	if err := csaupgrade.UpgradeManagedFields(updated, tempManagers, c.fieldManager); err != nil {
 		return nil, err
 	}
 	return c.SetManagers(ctx, t, live, updated.GetManagedFields())
@@ -45,25 +49,29 @@ func (c *Cluster) SetManagers(
 	return c.PatchUnchanged(ctx, t, live, []Operation{{Op: "add", Path: "/metadata/managedFields", Value: entries}})
 }
 
-// Disown gives up fields that this provider has just applied, and removes annotations. Later applies that do
-// not contain the fields leave them as they are. Other changes since then are accepted.
+// Disown gives up the fields at some JSON pointers, which this provider has just applied, and removes annotations.
+// Later applies that do not contain the fields leave them as they are. If the object has changed since live was read,
+// Disown reads it again and repeats the request.
 func (c *Cluster) Disown(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, pointers, annotations []string,
 ) (*unstructured.Unstructured, error) {
 	for attempt := 1; ; attempt++ {
-		disowned, err := disown(ctx, c, t, live, pointers, annotations)
+		disowned, err := disownOnce(ctx, c, t, live, pointers, annotations)
 		if err == nil || ReasonOf(err) != Conflict || attempt == pinAttempts {
 			return disowned, err
 		}
+
 		current, readErr := readAgain(ctx, c, t, live.GetNamespace(), live.GetName())
 		if readErr != nil || current.GetUID() != live.GetUID() {
+			// With another UID, the object was recreated, and is not the one that was applied.
 			return nil, cmp.Or(readErr, err)
 		}
 		live = current
 	}
 }
 
-func disown(
+// disownOnce is one attempt of [Cluster.Disown]. The pointers must not lead through lists.
+func disownOnce(
 	ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured, pointers, annotations []string,
 ) (*unstructured.Unstructured, error) {
 	disowned := fieldpath.NewSet()
@@ -74,6 +82,8 @@ func disown(
 		}
 		disowned.Insert(path)
 	}
+
+	// Remove the fields from the entry of this provider's server-side apply.
 	entries := live.GetManagedFields()
 	for i, entry := range entries {
 		isOwnApply := entry.Manager == c.fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply
@@ -85,8 +95,10 @@ func disown(
 			entries[i] = WithFields(entry, own.Difference(disowned))
 		}
 	}
+
 	operations := []Operation{{Op: "add", Path: "/metadata/managedFields", Value: entries}}
 	for _, key := range annotations {
+		// A JSON patch fails if it removes a key that does not exist.
 		if _, has := live.GetAnnotations()[key]; has {
 			operations = append(operations, Operation{Op: "remove", Path: "/metadata/annotations/" + jsonvalue.Escape(key)})
 		}
@@ -94,17 +106,18 @@ func disown(
 	return c.PatchUnchanged(ctx, t, live, operations)
 }
 
-// split divides the entries that takes selects: the part to transfer gets the name of a manager
-// that is leaving, the rest stays as it is.
-func split(
+// splitForTakeover divides each entry that takes selects. The fields that stay keep their manager, and those to
+// transfer get a temporary one. It returns all entries, and the names of the temporary managers.
+func splitForTakeover(
 	entries []metav1.ManagedFieldsEntry, takes func(metav1.ManagedFieldsEntry) bool, keep *fieldpath.Set,
-) (all []metav1.ManagedFieldsEntry, leaving sets.Set[string], err error) {
-	leaving = sets.New[string]()
+) (all []metav1.ManagedFieldsEntry, tempManagers sets.Set[string], err error) {
+	tempManagers = sets.New[string]()
 	for _, entry := range entries {
 		if !takes(entry) || entry.FieldsV1 == nil {
 			all = append(all, entry)
 			continue
 		}
+
 		taken, stays, err := Takeable(entry, keep)
 		if err != nil {
 			return nil, nil, err
@@ -114,18 +127,18 @@ func split(
 		}
 		if !taken.Empty() {
 			entry = WithFields(entry, taken)
-			// Applied fields are transferred in the same way as updated ones. Each entry needs a
-			// name of its own, because only one entry per manager would be transferred.
-			entry.Manager = fmt.Sprintf("leaving %d", len(leaving))
+			// csaupgrade transfers only entries of updates, and only one for each manager. So each entry becomes an
+			// update with a name of its own.
+			entry.Manager = fmt.Sprintf("leaving %d", len(tempManagers))
 			entry.Operation = metav1.ManagedFieldsOperationUpdate
-			leaving.Insert(entry.Manager)
+			tempManagers.Insert(entry.Manager)
 			all = append(all, entry)
 		}
 	}
-	return all, leaving, nil
+	return all, tempManagers, nil
 }
 
-// FieldsOf returns the fields of some managers.
+// FieldsOf returns all fields that some entries of managedFields list.
 func FieldsOf(entries ...metav1.ManagedFieldsEntry) (*fieldpath.Set, error) {
 	all := fieldpath.NewSet()
 	for _, entry := range entries {
@@ -143,7 +156,8 @@ func FieldsOf(entries ...metav1.ManagedFieldsEntry) (*fieldpath.Set, error) {
 
 // IsSameManager reports whether the API server would merge two entries.
 func IsSameManager(a, b metav1.ManagedFieldsEntry) bool {
-	return a.Manager == b.Manager && a.Operation == b.Operation && a.Subresource == b.Subresource && a.APIVersion == b.APIVersion
+	return a.Manager == b.Manager && a.Operation == b.Operation &&
+		a.Subresource == b.Subresource && a.APIVersion == b.APIVersion
 }
 
 // WithFields returns a copy of an entry with other fields.
@@ -155,31 +169,33 @@ func WithFields(entry metav1.ManagedFieldsEntry, fields *fieldpath.Set) metav1.M
 	return entry
 }
 
-// Takeable divides the fields of an entry into those that may be taken over and those that stay.
-// Fields stay if they serve others than their manager (rules-updates.md, "How an object is updated"), or
-// if they are in keep, which may be nil.
+// Takeable divides the fields of an entry into those that may be taken over and those that stay with its manager.
+// Fields stay if [mustStay] says so (rules-updates.md, "How an object is updated"), or if they are in keep, which may
+// be nil.
 func Takeable(entry metav1.ManagedFieldsEntry, keep *fieldpath.Set) (taken, stays *fieldpath.Set, err error) {
 	all, err := FieldsOf(entry)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	stays = fieldpath.NewSet()
 	all.Iterate(func(path fieldpath.Path) {
-		if belongsToOthers(path) || (keep != nil && keep.Has(path)) {
+		if mustStay(path) || (keep != nil && keep.Has(path)) {
 			stays.Insert(path.Copy())
 		}
 	})
 	return all.Difference(stays), stays, nil
 }
 
-// belongsToOthers reports whether a field must stay with its manager. Finalizers and owner
+// mustStay reports whether a field must stay with its manager. Finalizers and owner
 // references bind other controllers, removing the annotation of `kubectl rollout restart` would
 // restart all pods, and a CA bundle is injected by whoever signs for the webhook.
-func belongsToOthers(path fieldpath.Path) bool {
+func mustStay(path fieldpath.Path) bool {
 	inMetadata := len(path) > 1 && isField(path[0], "metadata")
 	if inMetadata && (isField(path[1], "finalizers") || isField(path[1], "ownerReferences")) {
 		return true
 	}
+
 	last := path[len(path)-1]
 	return isField(last, "caBundle") || isField(last, "kubectl.kubernetes.io/restartedAt")
 }

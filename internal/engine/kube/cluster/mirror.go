@@ -16,16 +16,20 @@ import (
 type Mirror struct {
 	mu      sync.Mutex
 	objects map[types.NamespacedName]*unstructured.Unstructured
+	// refusal is the error that has ended the informer.
 	refusal error
 }
 
-// Mirror reads objects, and watches them until the context ends. It calls changed after each change,
-// from another goroutine. If the connection breaks later, the watch resumes by itself.
+// Mirror reads objects, and watches them until the context ends. It returns after the first list, and fails if that
+// does. It calls changed after each change, from another goroutine. If the connection breaks later, the watch resumes
+// by itself.
 func (c *Cluster) Mirror(ctx context.Context, selected Selection, changed func()) (*Mirror, error) {
 	m := &Mirror{objects: map[types.NamespacedName]*unstructured.Unstructured{}}
+	// After a deadline, an informer would list once more. Nobody looks at a mirror after its context has ended, so the
+	// informer gets a context that is only cancelled.
 	running, stop := context.WithCancel(context.WithoutCancel(ctx))
-	// Nobody looks at a mirror after its context has ended, so it needs no last read.
 	context.AfterFunc(ctx, stop)
+
 	synced := make(chan struct{})
 	isSynced := false
 	i := &informer{feed: feedOf(c.resource(selected.Type, selected.Namespace), selected)}
@@ -39,16 +43,19 @@ func (c *Cluster) Mirror(ctx context.Context, selected Selection, changed func()
 			isSynced = true
 			close(synced)
 		case err != nil && !isSynced, apierrors.IsForbidden(err), IsLoggedOut(err):
+			// Any error of the first list ends the mirror. Later, only a lost permission or login does.
 			m.refuse(err)
 			stop()
 			changed()
 		}
 	}
+
 	go i.run(running)
 	select {
 	case <-synced:
 		return m, nil
 	case <-running.Done():
+		// Either the first list has failed, or the caller's context has ended.
 		if _, err := m.Objects(); err != nil {
 			return nil, err
 		}
@@ -56,6 +63,7 @@ func (c *Cluster) Mirror(ctx context.Context, selected Selection, changed func()
 	}
 }
 
+// update stores or removes an object. The informer of a mirror reports only unstructured objects.
 func (m *Mirror) update(obj metav1.Object, deleted bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -66,6 +74,7 @@ func (m *Mirror) update(obj metav1.Object, deleted bool) {
 	}
 }
 
+// refuse makes [Mirror.Objects] fail from now on.
 func (m *Mirror) refuse(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

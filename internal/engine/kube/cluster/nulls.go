@@ -20,9 +20,11 @@ func withoutRefusedNulls(obj *unstructured.Unstructured, err error) *unstructure
 	if !errors.As(err, &status) || status.Status().Reason != metav1.StatusReasonInvalid || status.Status().Details == nil {
 		return nil
 	}
+
 	copied := obj.DeepCopy()
 	dropped := false
 	for _, cause := range status.Status().Details.Causes {
+		// For example: spec.size in body must be of type integer: "null".
 		if strings.Contains(cause.Message, `"null"`) {
 			droppedThis := dropNull(copied.Object, fieldTokens(cause.Field))
 			dropped = dropped || droppedThis
@@ -39,15 +41,18 @@ var fieldToken = regexp.MustCompile(`[^.\[\]]+`)
 // fieldTokens splits the field of an error, such as "spec.rules[0].host".
 func fieldTokens(field string) []string { return fieldToken.FindAllString(field, -1) }
 
-// dropNull removes a null from a value, and reports whether there was one.
+// dropNull removes the key with a null at the path that tokens give, and reports whether there was one. It leaves a
+// null that is an item of a list.
 func dropNull(value any, tokens []string) bool {
 	if len(tokens) == 0 {
 		return false
 	}
+
 	switch v := value.(type) {
 	case map[string]any:
+		// A key can contain dots, as that of a label does. So try the first token, then the first two, and so on.
 		for n := 1; n <= len(tokens); n++ {
-			key := strings.Join(tokens[:n], ".") // A key can contain dots, as that of a label does.
+			key := strings.Join(tokens[:n], ".")
 			item, has := v[key]
 			if n == len(tokens) && has && item == nil {
 				delete(v, key)

@@ -23,25 +23,27 @@ func (c *Catalog) PrefetchVersion(ctx context.Context) {
 	go func() { _, _ = c.Version(context.WithoutCancel(ctx)) }()
 }
 
-// paired is a transport that requests /apis together with /api. The discovery client needs both,
-// and asks for the second one only when it has the first.
-type paired struct {
+// apisPrefetcher is a transport that requests /apis together with /api, which saves a round trip. The discovery client
+// needs both, and asks for the second one only when it has the first.
+type apisPrefetcher struct {
 	next http.RoundTripper
 
-	mu     sync.Mutex
-	answer *answer
+	mu sync.Mutex
+	// answer is that for /apis, until the discovery client asks for it.
+	answer *earlyAnswer
 }
 
-// answer is the answer to a request that was sent ahead.
-type answer struct {
+// earlyAnswer is the answer to a request that was sent ahead.
+type earlyAnswer struct {
 	path, accept string
 	done         chan struct{}
 	response     *http.Response
 	err          error
 }
 
-// RoundTrip implements [http.RoundTripper].
-func (t *paired) RoundTrip(request *http.Request) (*http.Response, error) {
+// RoundTrip implements [http.RoundTripper]. A request for /api also starts that for /apis, and the next request for
+// /apis gets its answer.
+func (t *apisPrefetcher) RoundTrip(request *http.Request) (*http.Response, error) {
 	if request.Method != http.MethodGet {
 		return t.next.RoundTrip(request)
 	}
@@ -49,20 +51,24 @@ func (t *paired) RoundTrip(request *http.Request) (*http.Response, error) {
 		t.askAhead(request)
 		return t.next.RoundTrip(request)
 	}
+
 	t.mu.Lock()
 	ahead := t.answer
 	if ahead == nil || ahead.path != request.URL.Path || ahead.accept != request.Header.Get("Accept") {
+		// This request was not sent ahead, or asks for another format.
 		t.mu.Unlock()
 		return t.next.RoundTrip(request)
 	}
 	t.answer = nil
 	t.mu.Unlock()
+
 	select {
 	case <-ahead.done:
 	case <-request.Context().Done():
 		return nil, request.Context().Err()
 	}
 	if ahead.err != nil {
+		// The early request has failed, so this one gets its own chance.
 		return t.next.RoundTrip(request)
 	}
 	ahead.response.Request = request
@@ -70,16 +76,17 @@ func (t *paired) RoundTrip(request *http.Request) (*http.Response, error) {
 }
 
 // askAhead requests /apis with the headers of a request for /api.
-func (t *paired) askAhead(request *http.Request) {
+func (t *apisPrefetcher) askAhead(request *http.Request) {
 	// The context of the request ends with its own answer.
 	second := request.Clone(context.WithoutCancel(request.Context()))
 	second.URL.Path += "s"
-	ahead := &answer{path: second.URL.Path, accept: request.Header.Get("Accept"), done: make(chan struct{})}
+	ahead := &earlyAnswer{path: second.URL.Path, accept: request.Header.Get("Accept"), done: make(chan struct{})}
 	t.mu.Lock()
 	t.answer = ahead
 	t.mu.Unlock()
+
 	go func() {
 		defer close(ahead.done)
-		ahead.response, ahead.err = whole(t.next.RoundTrip(second)) //nolint:bodyclose // whole closes it
+		ahead.response, ahead.err = bufferBody(t.next.RoundTrip(second)) //nolint:bodyclose // bufferBody closes it
 	}()
 }

@@ -23,7 +23,8 @@ type PVCLists struct {
 }
 
 type pvcList struct {
-	items   []metav1.PartialObjectMetadata
+	items []metav1.PartialObjectMetadata
+	// allowed is false if the user has no permission to list PVCs. Then items is empty.
 	allowed bool
 }
 
@@ -35,8 +36,11 @@ type ownerScope struct {
 
 type ownersByUID map[types.UID]*metav1.PartialObjectMetadata
 
-// In returns the PVCs of a namespace, or those of all namespaces for the empty name.
-func (l *PVCLists) In(ctx context.Context, c *Cluster, namespace string) (_ []metav1.PartialObjectMetadata, allowed bool, _ error) {
+// In returns the PVCs of a namespace, or those of all namespaces for the empty name. Without permission to list them,
+// allowed is false, and there is no error.
+func (l *PVCLists) In(
+	ctx context.Context, c *Cluster, namespace string,
+) (_ []metav1.PartialObjectMetadata, allowed bool, _ error) {
 	list, err := l.pvcs.get(namespace, func() (pvcList, error) {
 		items, allowed, err := listIfAllowed(ctx, c, PVCType, namespace)
 		return pvcList{items, allowed}, err
@@ -44,29 +48,38 @@ func (l *PVCLists) In(ctx context.Context, c *Cluster, namespace string) (_ []me
 	return list.items, list.allowed, err
 }
 
-// owner is a [loss.OwnerReader] for the descendants of a custom resource in a namespace.
-func (l *PVCLists) owner(ctx context.Context, c *Cluster, namespace string, ref metav1.OwnerReference) (*metav1.PartialObjectMetadata, error) {
-	in := ownerScope{schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind), namespace}
-	owners, err := l.owners.get(in, func() (ownersByUID, error) {
-		if !loss.IsCustom(in.gvk.GroupKind()) {
-			return in.list(ctx, c)
+// owner returns the object that an owner reference names, or nil if it is not found. namespace is that of the custom
+// resource whose PVCs are traced, and is empty for a cluster-scoped one.
+func (l *PVCLists) owner(
+	ctx context.Context, c *Cluster, namespace string, ref metav1.OwnerReference,
+) (*metav1.PartialObjectMetadata, error) {
+	scope := ownerScope{schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind), namespace}
+	owners, err := l.owners.get(scope, func() (ownersByUID, error) {
+		if !loss.IsCustom(scope.gvk.GroupKind()) {
+			// A built-in kind, such as StatefulSet, depends on no conversion webhook or aggregated API server.
+			return scope.list(ctx, c)
 		}
+
 		limited := ctx
 		if l.OwnerTimeout > 0 {
 			var cancel context.CancelFunc
 			limited, cancel = context.WithTimeout(ctx, l.OwnerTimeout)
 			defer cancel()
 		}
-		owners, err := in.list(limited, c)
+		owners, err := scope.list(limited, c)
+
+		// If only this kind fails or is too slow, as when its operator is down, callers may go on without it. The end
+		// of the caller's context is no such failure.
 		failedByItself := err != nil && ctx.Err() == nil
 		if failedByItself && (IsUnreadable(err) || limited.Err() != nil) {
-			return nil, &UnreadableOwnersError{in.gvk.GroupKind(), err}
+			return nil, &UnreadableOwnersError{scope.gvk.GroupKind(), err}
 		}
 		return owners, err
 	})
 	return owners[ref.UID], err
 }
 
+// list returns the objects of the scope by UID. Without permission to list them, there are none.
 func (s ownerScope) list(ctx context.Context, c *Cluster) (ownersByUID, error) {
 	served, err := c.Catalog.AnyTypeFor(ctx, s.gvk)
 	switch {
@@ -75,6 +88,7 @@ func (s ownerScope) list(ctx context.Context, c *Cluster) (ownersByUID, error) {
 	case err != nil, !served.Namespaced && s.namespace != "": // An object in a namespace owns only objects in it.
 		return ownersByUID{}, nil //nolint:nilerr // A kind that is not served has no objects.
 	}
+
 	items, _, err := listIfAllowed(ctx, c, served, s.namespace)
 	owners := make(ownersByUID, len(items))
 	for i := range items {
@@ -89,6 +103,8 @@ type memo[K comparable, V any] struct {
 	answers map[K]func() (V, error)
 }
 
+// get returns the answer for a key, and calls read only for the first request. Reads of different keys run in
+// parallel.
 func (m *memo[K, V]) get(key K, read func() (V, error)) (V, error) {
 	m.mu.Lock()
 	if m.answers == nil {

@@ -61,7 +61,7 @@ func TestReadsRepeatAnAbsenceOnlyBeforeACreate(t *testing.T) {
 		reads, sent := &Reads{}, 0
 		for _, ctx := range []context.Context{c.first(reads.Keep(t.Context())), c.second(reads.Use(t.Context()))} {
 			question := request{name: "a"}
-			_, err := question.once(ctx, func() ([]unstructured.Unstructured, error) {
+			_, err := question.reuseOrSend(ctx, func() ([]unstructured.Unstructured, error) {
 				sent++
 				return nil, apierrors.NewNotFound(question.resource.GroupResource(), question.name)
 			})

@@ -11,6 +11,7 @@ func (c *Catalog) Rediscover(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	c.mapper.ResetWithContext(ctx)
 	after, err := c.APIVersions(ctx)
 	if !slices.Equal(before, after) {

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
+// removedVersionWords are in the API server's error about a version that a CRD no longer has.
 const removedVersionWords = "request to convert CR to an invalid group/version"
 
 // IsRemovedVersion reports whether a write has failed because managedFields names a version that the CRD
@@ -25,12 +26,17 @@ func IsRemovedVersion(err error) bool {
 //
 // Each entry of managedFields names the API version of its write, and the API server converts the object
 // to all of them. If the CRD no longer has one, a server-side apply fails, and other writes can drop all entries.
-func RenewVersions(ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func RenewVersions(
+	ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	if object.IsBuiltin(t.GVK.Group) {
+		// The problem only arises with CRDs.
 		return live, nil
 	}
+
 	current := t.GVK.GroupVersion().String()
 	entries := live.GetManagedFields()
+	// removed has the answer for each version, so that each costs at most one request.
 	removed := map[string]bool{current: false}
 	renews := false
 	for i, entry := range entries {
@@ -45,6 +51,8 @@ func RenewVersions(ctx context.Context, c *Cluster, t object.Type, live *unstruc
 	if !renews {
 		return live, nil
 	}
+
+	// A manager that has written in two versions may now have two equal entries.
 	merged, err := mergeManagers(entries)
 	if err != nil {
 		return nil, err
@@ -52,8 +60,11 @@ func RenewVersions(ctx context.Context, c *Cluster, t object.Type, live *unstruc
 	return c.SetManagers(ctx, t, live, merged)
 }
 
-// isServedAs reads an object in another version, because discovery lags behind a changed CRD.
-func isServedAs(ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured, apiVersion string) bool {
+// isServedAs reports whether the API server still serves an object in another version. It reads the object, because
+// discovery lags behind a changed CRD. If the read fails for another reason, the version counts as served.
+func isServedAs(
+	ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured, apiVersion string,
+) bool {
 	t.GVK = schema.FromAPIVersionAndKind(apiVersion, t.GVK.Kind)
 	t.Resource.Version = t.GVK.Version
 	_, err := c.resource(t, live.GetNamespace()).Get(ctx, live.GetName(), metav1.GetOptions{})
@@ -69,6 +80,7 @@ func mergeManagers(entries []metav1.ManagedFieldsEntry) ([]metav1.ManagedFieldsE
 			merged = append(merged, entry)
 			continue
 		}
+
 		both, err := FieldsOf(merged[at], entry)
 		if err != nil {
 			return nil, err

@@ -10,11 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// retry repeats a request while repeating can help, and returns the last answer. It honours
-// Retry-After. Requests that are not safe to repeat carry preconditions.
+// retry repeats a request while repeating can help, and returns the last answer. It gives up when the pauses of
+// [backoff] are used up, and honours Retry-After. Requests that are not safe to repeat carry preconditions.
 //
-// The transport retries discovery and schema requests, below the libraries that send them. The
-// caller retries all other requests.
+// Discovery and schema requests do not pass here, because libraries send them. [retryTransport] repeats those.
 func retry[T any](ctx context.Context, request func() (T, error)) (T, error) {
 	pace := backoff()
 	for attempt := 1; ; attempt++ {
@@ -22,6 +21,7 @@ func retry[T any](ctx context.Context, request func() (T, error)) (T, error) {
 		if err == nil || pace.Steps == 0 || !retryable(err, attempt) {
 			return answer, err
 		}
+
 		pause := pace.Step()
 		if after, ok := retryAfter(err); ok {
 			pause = after
@@ -34,9 +34,8 @@ func retry[T any](ctx context.Context, request func() (T, error)) (T, error) {
 	}
 }
 
-// retryable reports whether repeating a request can help (rules-runs.md, "Time limits and retries").
-// An unreachable server gets only a few attempts, so that a wrong address is reported within
-// seconds, and one that swallows requests within minutes.
+// retryable reports whether repeating a request can help (rules-runs.md, "Time limits and retries"). attempt counts
+// the requests that were sent, from 1.
 func retryable(err error, attempt int) bool {
 	switch ReasonOf(err) {
 	case Transient:
@@ -46,6 +45,8 @@ func retryable(err error, attempt int) bool {
 		// reads a token file again.
 		return attempt < 2
 	case Unreachable:
+		// Four attempts report a wrong address within seconds. A request that has run into its time limit has already
+		// taken long, so it gets only two.
 		timedOut := errors.Is(err, errNoAnswer)
 		return (attempt < 4 && !timedOut) || attempt < 2
 	default:
@@ -53,11 +54,12 @@ func retryable(err error, attempt int) bool {
 	}
 }
 
-// backoff returns the pace of retries: from 0.1 s, doubling up to 5 s.
+// backoff returns the pace of retries: from 0.1 s, doubling. Its steps are used up before a pause would exceed 5 s.
 func backoff() wait.Backoff {
 	return wait.Backoff{Duration: 100 * time.Millisecond, Factor: 2, Jitter: 0.2, Steps: 8, Cap: 5 * time.Second}
 }
 
+// retryAfter returns the pause that the server has asked for, if any.
 func retryAfter(err error) (time.Duration, bool) {
 	seconds, ok := apierrors.SuggestsClientDelay(err)
 	return time.Duration(seconds) * time.Second, ok
@@ -67,7 +69,8 @@ func retryAfter(err error) (time.Duration, bool) {
 // each reason. The time for [Unreachable] also holds for [Transient], because an outage shows as either.
 type RetryPolicy map[Reason]time.Duration
 
-func (p RetryPolicy) with(reason Reason) time.Duration {
+// limitFor returns for how long errors of a reason are repeated. It is zero for a reason that the policy lacks.
+func (p RetryPolicy) limitFor(reason Reason) time.Duration {
 	if reason == Transient {
 		return max(p[Transient], p[Unreachable])
 	}
@@ -82,19 +85,22 @@ const UntilDeadline time.Duration = math.MaxInt64
 func Repeat[T any](ctx context.Context, retries RetryPolicy, request func() (T, error)) (T, error) {
 	pace := backoff()
 	pace.Steps = 1 << 20
+	// since has the time of the first error of each reason.
 	since := map[Reason]time.Time{}
 	for {
 		answer, err := request()
 		if err == nil {
 			return answer, nil
 		}
+
 		reason := ReasonOf(err)
 		if since[reason].IsZero() {
 			since[reason] = time.Now()
 		}
-		if time.Since(since[reason]) >= retries.with(reason) {
+		if time.Since(since[reason]) >= retries.limitFor(reason) {
 			return answer, err
 		}
+
 		select {
 		case <-ctx.Done():
 			return answer, err
@@ -103,8 +109,8 @@ func Repeat[T any](ctx context.Context, retries RetryPolicy, request func() (T, 
 	}
 }
 
-// Eventually is [Repeat] for errors that may last until the context ends: the kind of a
-// new CRD is not served immediately.
+// Eventually is [Repeat] for errors of the given reasons, which may last until the context ends. For example, the kind
+// of a new CRD is not served immediately.
 func Eventually[T any](ctx context.Context, request func() (T, error), reasons ...Reason) (T, error) {
 	retries := RetryPolicy{}
 	for _, reason := range reasons {

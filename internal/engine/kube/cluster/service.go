@@ -18,8 +18,8 @@ type Service struct {
 	Path string
 }
 
-// ServiceOf returns the Service that a URL of the form
-// http://NAME.NAMESPACE.svc.cluster.local./path points to.
+// ServiceOf returns the Service that a URL of the form http://NAME.NAMESPACE.svc.cluster.local./path points to. The
+// second result is false for any other address.
 func ServiceOf(address string) (Service, bool) {
 	at, err := url.Parse(address)
 	if err != nil {
@@ -29,6 +29,7 @@ func ServiceOf(address string) (Service, bool) {
 	if len(labels) < 3 || labels[2] != "svc" {
 		return Service{}, false
 	}
+
 	port := at.Port()
 	if port == "" {
 		port = map[string]string{"http": "80", "https": "443"}[at.Scheme]
@@ -48,6 +49,8 @@ func (c *Cluster) FromService(ctx context.Context, from Service, limit int64) ([
 			return nil, err
 		}
 		defer body.Close()
+
+		// One byte beyond the limit shows that the file is too large.
 		content, err := io.ReadAll(io.LimitReader(body, limit+1))
 		if err == nil && int64(len(content)) > limit {
 			return nil, fmt.Errorf("it is larger than %d MiB", limit>>20)

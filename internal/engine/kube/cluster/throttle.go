@@ -24,16 +24,17 @@ const throttleMemory = time.Minute
 
 // watch observes the answers to all requests that use a configuration.
 func (t *throttle) watch(config *rest.Config) {
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return throttled{next: next, by: t} })
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return throttleObserver{next: next, by: t} })
 }
 
-type throttled struct {
+// throttleObserver is a transport that notes the time of each answer "429 Too Many Requests".
+type throttleObserver struct {
 	next http.RoundTripper
 	by   *throttle
 }
 
 // RoundTrip implements [http.RoundTripper].
-func (t throttled) RoundTrip(request *http.Request) (*http.Response, error) {
+func (t throttleObserver) RoundTrip(request *http.Request) (*http.Response, error) {
 	response, err := t.next.RoundTrip(request)
 	if err == nil && response.StatusCode == http.StatusTooManyRequests {
 		t.by.last.Store(time.Now().UnixNano())

@@ -11,33 +11,35 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// requestLimit is the time limit for every request except a watch. API servers give up after a
+// requestLimit is the time limit for every request, except watches and followed logs. API servers give up after a
 // minute (--request-timeout); only a connection that broke unnoticed takes longer.
 const requestLimit = 90 * time.Second
 
 // errNoAnswer says that a request reached its time limit.
 var errNoAnswer = errors.New("the API server did not answer")
 
-// boundRequests gives a time limit to every request except a watch, including those of the
-// libraries that read discovery and schemas.
+// boundRequests returns a copy of a configuration whose requests have a time limit, except watches and followed logs.
+// This includes the requests of the libraries that read discovery and schemas.
 func boundRequests(config *rest.Config, limit time.Duration) *rest.Config {
 	config = rest.CopyConfig(config)
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return bounded{next: next, limit: limit} })
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return timeoutTransport{next: next, limit: limit} })
 	return config
 }
 
-type bounded struct {
+// timeoutTransport gives a time limit to each request, including the reading of its answer.
+type timeoutTransport struct {
 	next  http.RoundTripper
 	limit time.Duration
 }
 
 // RoundTrip implements [http.RoundTripper].
-func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
+func (b timeoutTransport) RoundTrip(request *http.Request) (*http.Response, error) {
 	query := request.URL.Query()
 	isEndlessStream := query.Get("watch") == "true" || query.Get("follow") == "true"
 	if isEndlessStream {
 		return b.next.RoundTrip(request)
 	}
+
 	ctx, cancel := context.WithTimeout(request.Context(), b.limit)
 	response, err := b.next.RoundTrip(request.WithContext(ctx))
 	if err != nil {
@@ -45,6 +47,8 @@ func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
 		cancel()
 		return nil, err
 	}
+
+	// The context must last until the caller has read and closed the body.
 	response.Body = &boundedBody{
 		ReadCloser: response.Body,
 		cancel:     cancel,
@@ -55,9 +59,9 @@ func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
 	return response, nil
 }
 
-// explain distinguishes the end of the request's own time limit from the end of the caller's
-// context.
-func (b bounded) explain(own, callers context.Context, err error) error {
+// explain returns [errNoAnswer] if the request's own time limit has ended it. If the caller's context has ended, or
+// neither has, it returns err.
+func (b timeoutTransport) explain(own, callers context.Context, err error) error {
 	if own.Err() != nil && callers.Err() == nil {
 		return fmt.Errorf("%w within %s", errNoAnswer, b.limit)
 	}
@@ -71,6 +75,7 @@ type boundedBody struct {
 	explain func(error) error
 }
 
+// Read implements [io.Reader]. io.EOF is the normal end of the body, and stays as it is.
 func (b *boundedBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -79,6 +84,7 @@ func (b *boundedBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
+// Close closes the body, and releases the timer of the request.
 func (b *boundedBody) Close() error {
 	defer b.cancel()
 	return b.ReadCloser.Close()

@@ -25,9 +25,13 @@ func (c *Catalog) TypeFor(ctx context.Context, gvk schema.GroupVersionKind) (obj
 	if !meta.IsNoMatchError(err) {
 		return object.Type{}, fmt.Errorf("discovering %s: %w", gvk.GroupKind(), err)
 	}
-	if found, ok, err := c.unmapped(ctx, gvk); ok || err != nil {
+
+	// The mapper also has no match if the discovery of the kind's group has failed.
+	if found, ok, err := c.findUnmapped(ctx, gvk); ok || err != nil {
 		return found, err
 	}
+
+	// The error names the versions in which the cluster does serve the kind, if there are any.
 	notServed := &NotServedError{GVK: gvk}
 	if all, err := c.mapper.RESTMappingsWithContext(ctx, gvk.GroupKind()); err == nil {
 		for _, mapping := range all {
@@ -54,19 +58,24 @@ func (e *NotServedError) Error() string {
 
 func asNotServed(err error, target **NotServedError) bool { return errors.As(err, target) }
 
-// unmapped looks for a kind that the mapper lacks, because the mapper leaves out each group whose
-// discovery has failed. It returns an error if the group still does not answer. What the group serves is
-// unknown then, which is different from nothing.
-func (c *Catalog) unmapped(ctx context.Context, gvk schema.GroupVersionKind) (found object.Type, ok bool, err error) {
+// findUnmapped looks for a kind that the mapper lacks, because the mapper leaves out each group whose discovery has
+// failed. It returns an error if the group still does not answer. What the group serves is unknown then, which is
+// different from nothing.
+func (c *Catalog) findUnmapped(
+	ctx context.Context, gvk schema.GroupVersionKind,
+) (found object.Type, ok bool, err error) {
 	gv := gvk.GroupVersion()
 	list, err := c.cached.ServerResourcesForGroupVersionWithContext(ctx, gv.String())
 	if errors.Is(err, memory.ErrCacheNotFound) || apierrors.IsNotFound(err) {
+		// The cluster does not have this version of the group.
 		return found, false, nil
 	}
 	if err != nil {
 		return found, false, undiscovered(gv, err)
 	}
+
 	for _, resource := range list.APIResources {
+		// A subresource, such as deployments/status, can have the same kind.
 		isSubresource := strings.Contains(resource.Name, "/")
 		if resource.Kind == gvk.Kind && !isSubresource {
 			return object.Type{GVK: gvk, Resource: gv.WithResource(resource.Name), Namespaced: resource.Namespaced}, true, nil
@@ -103,8 +112,8 @@ func (c *Catalog) TypeOf(ctx context.Context, resource schema.GroupResource) (ob
 	return c.TypeFor(ctx, gvk)
 }
 
-// MissingVerbs returns the verbs that objects need in order to last and that a type does not
-// support.
+// MissingVerbs returns those of the [requiredVerbs] that a type does not support. For a type that the cluster does not
+// serve, it returns none.
 func (c *Catalog) MissingVerbs(ctx context.Context, t object.Type) ([]string, error) {
 	list, err := c.cached.ServerResourcesForGroupVersionWithContext(ctx, t.Resource.GroupVersion().String())
 	if errors.Is(err, memory.ErrCacheNotFound) || apierrors.IsNotFound(err) {
@@ -113,15 +122,16 @@ func (c *Catalog) MissingVerbs(ctx context.Context, t object.Type) ([]string, er
 	if err != nil {
 		return nil, fmt.Errorf("discovering %s: %w", t.Resource.GroupVersion(), err)
 	}
+
 	for _, resource := range list.APIResources {
 		if resource.Name == t.Resource.Resource {
 			isSupported := func(verb string) bool { return slices.Contains(resource.Verbs, verb) }
-			return slices.DeleteFunc(slices.Clone(lastingVerbs), isSupported), nil
+			return slices.DeleteFunc(slices.Clone(requiredVerbs), isSupported), nil
 		}
 	}
 	return nil, nil
 }
 
-// lastingVerbs are the verbs that objects need in order to last. Some kinds are only questions to
-// the API server, such as access reviews: they can be created, but are not stored.
-var lastingVerbs = []string{"get", "list", "watch", "patch", "delete"}
+// requiredVerbs are the verbs that the provider needs in order to manage an object. Some kinds lack them because they
+// are only questions to the API server, such as access reviews: they can be created, but are not stored.
+var requiredVerbs = []string{"get", "list", "watch", "patch", "delete"}

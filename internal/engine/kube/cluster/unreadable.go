@@ -17,7 +17,9 @@ var errUndiscovered = errors.New("does not answer")
 // IsUndiscovered reports whether an error says that the types of an API group are not known.
 func IsUndiscovered(err error) bool { return errors.Is(err, errUndiscovered) }
 
-// IsUnreadable reports whether an error says that the API server works, but cannot serve one type now.
+// IsUnreadable reports whether an error says that the API server answers, but cannot serve one type now. For example,
+// the type's conversion webhook or aggregated API server is down. A failed discovery only counts if it has no other
+// reason, such as an unreachable cluster or a missing permission.
 func IsUnreadable(err error) bool {
 	reason := ReasonOf(err)
 	return reason == Webhook || reason == Transient || (reason == Other && IsUndiscovered(err))

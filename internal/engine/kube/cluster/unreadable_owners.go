@@ -22,22 +22,28 @@ func (e *UnreadableOwnersError) Error() string {
 
 func (e *UnreadableOwnersError) Unwrap() error { return e.cause }
 
+// skipOwnersKey is the context key for the setting of [SkipUnreadableOwners].
 type skipOwnersKey struct{}
 
-// SkipUnreadableOwners returns a context that says whether the PVCs of unreadable owners are ignored.
+// SkipUnreadableOwners returns a context that says whether the PVCs of unreadable owners are ignored. skip is the
+// component's skip_safeguards.
 func SkipUnreadableOwners(ctx context.Context, skip bool) context.Context {
 	return context.WithValue(ctx, skipOwnersKey{}, skip)
 }
 
-// about returns the error for a custom resource whose children the owners may be, or else nil. One broken operator must
-// not stop the deletions of all others. A failure that may pass by itself counts for all of them.
-func (e *UnreadableOwnersError) about(ctx context.Context, id object.ID) error {
+// errorFor returns the error that stops the deletion of the custom resource id, which may own the unreadable owners
+// and so their PVCs. It returns nil if these PVCs may be ignored.
+func (e *UnreadableOwnersError) errorFor(ctx context.Context, id object.ID) error {
 	skip, _ := ctx.Value(skipOwnersKey{}).(bool)
+
+	// One broken operator must not stop the deletions of all other projects, which hardly own its objects. But a
+	// failure that may pass by itself, such as a timeout, counts for all of them.
 	broken := IsConversionFailure(e.cause) || IsUndiscovered(e.cause)
 	ofOtherProject := domainOf(e.kind.Group) != domainOf(id.Group)
 	if skip || (broken && ofOtherProject) {
 		return nil
 	}
+
 	return fmt.Errorf("the provider cannot tell which PVCs a deletion of %s would take along: %w. "+
 		"To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting. "+
 		"If the component stays, remove the setting afterwards", id, e)

@@ -50,21 +50,25 @@ func withWarningSubject(ctx context.Context, obj *unstructured.Unstructured) con
 // warningHandler replaces that of client-go, which prints to stderr, where Terraform shows nothing.
 type warningHandler struct{}
 
-// HandleWarningHeaderWithContext adds a warning to those of the context.
+// HandleWarningHeaderWithContext adds a warning to the [Warnings] of the context. It drops the warning if the context
+// collects none, or names no object, as for a read.
 func (warningHandler) HandleWarningHeaderWithContext(ctx context.Context, code int, _, text string) {
-	const ofKubernetes = 299
+	// Kubernetes sends its warnings with this code. Other codes come from HTTP caches and proxies.
+	const kubernetesCode = 299
 	w, collects := ctx.Value(warningsKey{}).(*Warnings)
 	id, writes := ctx.Value(subjectKey{}).(object.ID)
-	isWarning := code == ofKubernetes && text != ""
+	isWarning := code == kubernetesCode && text != ""
 	if !collects || !writes || !isWarning {
 		return
 	}
+
 	if id.Kind == "CustomResourceDefinition" && strings.Contains(text, "unrecognized format") {
 		return // Generators of CRDs write formats such as int64. The API server only skips their validation.
 	}
 	if id.GroupKind() == object.SecretKind {
 		text = "the server's message is omitted, because it may contain secret values"
 	}
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if !slices.Contains(w.texts[id], text) {

@@ -55,19 +55,22 @@ func Watch(ctx context.Context, c *Cluster, selections []Selection) <-chan Event
 			},
 		}}
 	}
-	return merge(ctx, feeds)
+	return runInformers(ctx, feeds)
 }
 
-// merge runs an informer for each feed, and sends the reports of all of them to one channel.
-func merge(ctx context.Context, feeds []feed) <-chan Event {
+// runInformers runs an informer for each feed, and sends the reports of all of them to one channel. It closes the
+// channel when all have ended.
+func runInformers(ctx context.Context, feeds []feed) <-chan Event {
 	events := make(chan Event)
 	changed := func(obj metav1.Object, deleted bool) {
+		// The feeds of a watch have only unstructured objects.
 		if whole, ok := obj.(*unstructured.Unstructured); ok && deleted {
 			events <- Event{Type: Deleted, ID: object.IDOf(whole)}
 		} else if ok {
 			events <- Event{Type: Changed, ID: object.IDOf(whole), Object: whole}
 		}
 	}
+
 	var running sync.WaitGroup
 	var synced atomic.Int64
 	for _, objects := range feeds {
@@ -76,10 +79,12 @@ func merge(ctx context.Context, feeds []feed) <-chan Event {
 			feed:    objects,
 			changed: changed,
 			listed: func(err error) {
+				// Other errors are not reported, because the informer lists again.
 				switch {
 				case apierrors.IsForbidden(err), IsLoggedOut(err):
 					events <- Event{Type: Refused, Err: err}
 				case err == nil && !isSynced:
+					// This is the first list of this feed. The last feed to get here reports it for all.
 					isSynced = true
 					syncedFeeds := synced.Add(1)
 					if syncedFeeds == int64(len(feeds)) {
@@ -90,6 +95,7 @@ func merge(ctx context.Context, feeds []feed) <-chan Event {
 		}
 		running.Go(func() { i.run(ctx) })
 	}
+
 	go func() {
 		running.Wait()
 		close(events)
@@ -103,9 +109,11 @@ type discoveringFeed struct {
 	kind    schema.GroupVersionKind
 	// open returns the feed for the served type.
 	open func(object.Type) feed
+	// feed is that of the last list. The watch continues with it.
 	feed
 }
 
+// list implements [feed]. If the type seems not to be served, it repeats the discovery once.
 func (f *discoveringFeed) list(ctx context.Context) ([]metav1.Object, string, error) {
 	all, version, err := f.listAsDiscovered(ctx)
 	if err != nil && ReasonOf(err) == NotServed {
@@ -116,6 +124,7 @@ func (f *discoveringFeed) list(ctx context.Context) ([]metav1.Object, string, er
 	return all, version, err
 }
 
+// listAsDiscovered lists the objects in a version that the cached discovery knows.
 func (f *discoveringFeed) listAsDiscovered(ctx context.Context) ([]metav1.Object, string, error) {
 	served, err := f.catalog.AnyTypeFor(ctx, f.kind)
 	if err != nil {
@@ -137,6 +146,8 @@ func (f emptyIfUnserved) list(ctx context.Context) ([]metav1.Object, string, err
 	return all, version, err
 }
 
+// watch fails without a request if the last list has found the type unserved. The informer then lists again after a
+// pause, and so notices when the CRD appears.
 func (f emptyIfUnserved) watch(ctx context.Context, version string) (watch.Interface, error) {
 	if version == unserved {
 		return nil, errors.New("the cluster does not serve the kind")

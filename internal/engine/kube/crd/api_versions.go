@@ -17,11 +17,14 @@ func APIVersions(manifests ...object.Manifest) []string {
 		if obj.GroupVersionKind().GroupKind() != Kind {
 			continue
 		}
+
 		group, _, _ := unstructured.NestedString(obj.Object, "spec", "group")
 		kind, _, _ := unstructured.NestedString(obj.Object, "spec", "names", "kind")
 		if group == "" || kind == "" {
+			// The CRD is incomplete, as a patch of one is.
 			continue
 		}
+
 		for _, version := range servedVersions(obj) {
 			for _, api := range []string{group + "/" + version, group + "/" + version + "/" + kind} {
 				if !slices.Contains(apis, api) {

@@ -25,7 +25,7 @@ func KindInManifest(manifest, live *unstructured.Unstructured) schema.GroupKind 
 	return schema.GroupKind{}
 }
 
-// kindName matches the name of a kind, and no mask.
+// kindName matches the name of a kind, but not the placeholder that the state has for a masked value.
 var kindName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]*$`)
 
 // KindInState returns the kind that an object defines according to its JSON in the state or the record. It returns
@@ -47,7 +47,8 @@ func KindInState(id object.ID, stateJSON string) schema.GroupKind {
 	return schema.GroupKind{Group: group, Kind: kind}
 }
 
-// Index has CRDs under the results of [KindInState].
+// Index has the IDs of CRDs by the kind that they define, as [KindInState] returns it. A CRD whose kind is unknown is
+// under its group alone.
 type Index map[schema.GroupKind][]object.ID
 
 // Add adds an object to the index if it is a CRD.
@@ -66,5 +67,6 @@ func (x Index) CascadeRootsOf(id object.ID) []object.ID {
 	}
 
 	roots = append(roots, x[id.GroupKind()]...)
+	// A CRD of the same group whose kind is unknown may define this one.
 	return append(roots, x[schema.GroupKind{Group: id.Group}]...)
 }

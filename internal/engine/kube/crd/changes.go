@@ -21,10 +21,12 @@ type Changes struct {
 	Defaults []string
 }
 
-// Compare returns the differences between two schemas of one version. Both come from [Schemas].
+// Compare returns the differences between two schemas of one version. Both come from [SchemasOf].
 func Compare(before, after map[string]any) Changes {
 	var c Changes
 	c.compare("", before, after)
+
+	// A field can be stricter for two reasons, such as a new type and being required.
 	for _, paths := range []*[]string{&c.Added, &c.Removed, &c.Stricter, &c.Defaults} {
 		slices.Sort(*paths)
 		*paths = slices.Compact(*paths)
@@ -32,8 +34,10 @@ func Compare(before, after map[string]any) Changes {
 	return c
 }
 
+// preservesUnknown is the keyword with which the API server keeps fields that a schema does not name.
 const preservesUnknown = "x-kubernetes-preserve-unknown-fields"
 
+// compare adds the changes of the field at a path, and of all fields in it. The path of the whole object is empty.
 func (c *Changes) compare(path string, before, after map[string]any) {
 	if isStricter(before, after) {
 		c.Stricter = append(c.Stricter, cmp.Or(path, "."))
@@ -44,6 +48,8 @@ func (c *Changes) compare(path string, before, after map[string]any) {
 	for _, name := range gained(before["required"], after["required"]) {
 		c.Stricter = append(c.Stricter, fmt.Sprintf("%s.%v", path, name))
 	}
+
+	// Descend into the fields of an object, the items of a list, and the values of a map.
 	c.compareProperties(path, before, after)
 	oldItems := jsonvalue.MapIn(before, "items")
 	newItems := jsonvalue.MapIn(after, "items")
@@ -55,26 +61,32 @@ func (c *Changes) compare(path string, before, after map[string]any) {
 	if oldValues != nil && newValues != nil {
 		c.compare(path+".*", oldValues, newValues)
 	}
+
 	if keepsAnyKey(before) && !keepsAnyKey(after) {
+		// The API server will prune all keys that the schema does not name.
 		c.Removed = append(c.Removed, path+".*")
 	}
 }
 
+// compareProperties adds the named fields of an object that are removed or new, and compares those that stay.
 func (c *Changes) compareProperties(path string, before, after map[string]any) {
 	was := jsonvalue.MapIn(before, "properties")
 	is := jsonvalue.MapIn(after, "properties")
 	for name := range was {
+		// A field that is no longer named is not lost if the object keeps unknown keys.
 		if is[name] == nil && !keepsAnyKey(after) {
 			c.Removed = append(c.Removed, path+"."+name)
 		}
 	}
+
 	for name := range is {
 		if was[name] != nil {
 			c.compare(path+"."+name, jsonvalue.MapIn(was, name), jsonvalue.MapIn(is, name))
 			continue
 		}
 		c.Added = append(c.Added, path+"."+name)
-		// The defaults of its parts reach a stored object only through a default of the field itself.
+		// Only the new field's own default counts. Stored objects lack the field, so defaults inside it do not reach
+		// them without one.
 		if jsonvalue.MapIn(is, name)["default"] != nil {
 			c.Defaults = append(c.Defaults, path+"."+name)
 		}
@@ -86,19 +98,23 @@ func keepsAnyKey(schema map[string]any) bool {
 	return schema[preservesUnknown] == true || schema["additionalProperties"] != nil
 }
 
-// isStricter reports whether a field itself can refuse a value that it has accepted.
+// isStricter reports whether a field can refuse a value that it has accepted. It does not look at the fields in it.
 func isStricter(before, after map[string]any) bool {
+	// For these keywords, any new or changed value counts, even one that happens to accept more.
 	for _, keyword := range []string{
-		"type", "pattern", "multipleOf", "exclusiveMinimum", "exclusiveMaximum", "allOf", "anyOf", "oneOf", "not", "x-kubernetes-list-map-keys",
+		"type", "pattern", "multipleOf", "exclusiveMinimum", "exclusiveMaximum",
+		"allOf", "anyOf", "oneOf", "not", "x-kubernetes-list-map-keys",
 	} {
 		if after[keyword] != nil && !sameJSON(before[keyword], after[keyword]) {
 			return true
 		}
 	}
+
 	if hasTighterBounds(before, after) || len(gained(rulesOf(before), rulesOf(after))) > 0 {
 		return true
 	}
 
+	// The enum is new, or has lost a value.
 	hasFewerChoices := after["enum"] != nil && (before["enum"] == nil || len(gained(after["enum"], before["enum"])) > 0)
 	if hasFewerChoices {
 		return true
@@ -111,12 +127,16 @@ func isStricter(before, after map[string]any) bool {
 	return hasNewFormat || nowRefusesDuplicates || nowRefusesNull
 }
 
+// hasTighterBounds reports whether a field has a new bound, a higher minimum or a lower maximum. The keywords are
+// minimum, minLength, minItems and minProperties, and their counterparts with max.
 func hasTighterBounds(before, after map[string]any) bool {
 	for _, bound := range []string{"imum", "Length", "Items", "Properties"} {
+		// The sign turns a lower maximum into a larger number, so that one comparison serves both.
 		for prefix, sign := range map[string]float64{"min": 1, "max": -1} {
 			if after[prefix+bound] == nil {
 				continue
 			}
+
 			is, _ := strconv.ParseFloat(jsonText(after[prefix+bound]), 64)
 			was, err := strconv.ParseFloat(jsonText(before[prefix+bound]), 64)
 			isNewBound := err != nil
@@ -139,7 +159,7 @@ func rulesOf(schema map[string]any) []any {
 	return rules
 }
 
-// gained returns the items that only the second list has.
+// gained returns the items that only the second list has, in any order. A value that is no list counts as empty.
 func gained(before, after any) []any {
 	was, _ := before.([]any)
 	is, _ := after.([]any)

@@ -34,6 +34,7 @@ func DefinedTypes(manifests []object.Manifest) map[schema.GroupVersionKind]objec
 		if obj.GroupVersionKind().GroupKind() != Kind {
 			continue
 		}
+
 		group, _, _ := unstructured.NestedString(obj.Object, "spec", "group")
 		kind, _, _ := unstructured.NestedString(obj.Object, "spec", "names", "kind")
 		plural, _, _ := unstructured.NestedString(obj.Object, "spec", "names", "plural")
@@ -54,6 +55,7 @@ func DefinedTypes(manifests []object.Manifest) map[schema.GroupVersionKind]objec
 func servedVersions(crd *unstructured.Unstructured) []string {
 	list, _, _ := unstructured.NestedFieldNoCopy(crd.Object, "spec", "versions")
 	entries, _ := list.([]any)
+
 	var versions []string
 	for _, entry := range entries {
 		version, ok := entry.(map[string]any)

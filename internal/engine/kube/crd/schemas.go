@@ -14,35 +14,39 @@ import (
 // Schemas are the schemas of a CustomResourceDefinition by version, without their documentation.
 type Schemas map[string]map[string]any
 
-// SchemasOf returns the schemas of a CRD. It leaves out versions whose schema is absent or elided.
+// SchemasOf returns the schemas of a CRD. It leaves out versions whose schema is absent or no map. The latter is the
+// case in the state, which has only the size and digest of a schema.
 func SchemasOf(crd *unstructured.Unstructured) Schemas {
 	schemas := Schemas{}
 	for name, version := range Versions(crd) {
 		found, _, _ := unstructured.NestedFieldNoCopy(version, "schema", "openAPIV3Schema")
 		if schema, ok := found.(map[string]any); ok {
-			schemas[name] = undocumented(schema)
+			schemas[name] = withoutDocs(schema)
 		}
 	}
 	return schemas
 }
 
-// undocumented returns a schema without the keywords that have no effect on objects. Like the API server,
-// it drops keywords that are null, and switches that are off.
-func undocumented(schema map[string]any) map[string]any {
+// withoutDocs returns a schema without the keywords that have no effect on objects, such as descriptions.
+func withoutDocs(schema map[string]any) map[string]any {
 	kept := make(map[string]any, len(schema))
 	for keyword, value := range schema {
 		child, isMap := value.(map[string]any)
 		switch {
 		case keyword == "description", keyword == "title", keyword == "example", keyword == "externalDocs":
+			// Documentation is dropped.
 		case value == nil, value == false && keyword != "default":
+			// The API server drops nulls and switches that are off, so a live CRD lacks them. A default of false
+			// counts.
 		case keyword == "properties" && isMap:
+			// These keys are names of fields and no keywords, so a field named "description" stays.
 			properties := make(map[string]any, len(child))
 			for name := range child {
-				properties[name] = undocumented(jsonvalue.MapIn(child, name))
+				properties[name] = withoutDocs(jsonvalue.MapIn(child, name))
 			}
 			kept[keyword] = properties
 		case (keyword == "items" || keyword == "additionalProperties") && isMap:
-			kept[keyword] = undocumented(child)
+			kept[keyword] = withoutDocs(child)
 		default:
 			kept[keyword] = value
 		}
@@ -50,12 +54,13 @@ func undocumented(schema map[string]any) map[string]any {
 	return kept
 }
 
-// Pack compresses the schemas of a live CRD, so that they can be stored until the next plan. It
-// returns a former result if that is of the same generation of the CRD.
+// Pack compresses the schemas of a live CRD, so that they can be stored until the next plan. former is an earlier
+// result, or nil. Pack returns it if the CRD has not changed since.
 func Pack(live *unstructured.Unstructured, former []byte) ([]byte, error) {
 	if IsPackOf(former, live) {
 		return former, nil
 	}
+
 	var packed bytes.Buffer
 	writer := gzip.NewWriter(&packed)
 	writer.Name = packName(live)
@@ -72,6 +77,7 @@ func IsPackOf(packed []byte, live *unstructured.Unstructured) bool {
 	return err == nil && reader.Name == packName(live)
 }
 
+// packName identifies a generation of a CRD. It is stored in the gzip header, which can be read without unpacking.
 func packName(live *unstructured.Unstructured) string {
 	return fmt.Sprintf("%s/%d", live.GetUID(), live.GetGeneration())
 }

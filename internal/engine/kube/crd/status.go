@@ -7,6 +7,7 @@ import "k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 func DeclaresConditions(crd *unstructured.Unstructured, version string) bool {
 	declared := Versions(crd)[version]
 	_, subresource, _ := unstructured.NestedFieldNoCopy(declared, "subresources", "status")
-	_, conditions, _ := unstructured.NestedFieldNoCopy(declared, "schema", "openAPIV3Schema", "properties", "status", "properties", "conditions")
+	_, conditions, _ := unstructured.NestedFieldNoCopy(declared,
+		"schema", "openAPIV3Schema", "properties", "status", "properties", "conditions")
 	return subresource && conditions
 }

@@ -11,7 +11,10 @@ import (
 
 // Mask returns the message of a failed login without what looks like a credential.
 func Mask(text string) string {
+	// First mask what its form gives away, including the credentials in URLs.
 	text = tokenLike.ReplaceAllLiteralString(object.StripCredentials(text), redact.Redacted)
+
+	// Then mask the values whose names suggest a credential, as in password=abc.
 	for _, assignment := range assignments {
 		text = assignment.ReplaceAllStringFunc(text, func(found string) string {
 			parts := assignment.FindStringSubmatch(found)
@@ -30,8 +33,10 @@ var (
 	// tokenLike matches PEM blocks, authorization headers, JSON web tokens, and long runs of base64.
 	tokenLike = regexp.MustCompile(`-----BEGIN [A-Z ]+-----[^-]*(-----END [A-Z ]+-----)?` +
 		`|\b(Bearer|Basic) [\w.~+/=-]{12,}|eyJ[\w.=-]{12,}|[\w+=-]{40,}`)
-	// assignments match name=value and a quoted member of an object, and a line of YAML.
+	// assignments match a name, a separator and a value, of which the first two are groups. The first pattern is
+	// for name=value and "name": "value", and the second for a line of YAML.
 	assignments = []*regexp.Regexp{
-		regexp.MustCompile(`([\w.-]+)(=["']?|["']: ?["'])[^\s"'&?]+`), regexp.MustCompile(`(?m)^([ \t]*[\w.-]+)(: )\S+$`),
+		regexp.MustCompile(`([\w.-]+)(=["']?|["']: ?["'])[^\s"'&?]+`),
+		regexp.MustCompile(`(?m)^([ \t]*[\w.-]+)(: )\S+$`),
 	}
 )

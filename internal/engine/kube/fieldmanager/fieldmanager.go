@@ -31,13 +31,16 @@ const (
 type Roles struct {
 	// Own is the field manager of the provider.
 	Own string
-	// Adopted are prefixes of further tools.
+	// Adopted are prefixes of further tools, from adopted_field_managers. An adoption takes over their fields.
 	Adopted []string
-	// Reclaimed are prefixes of further clients.
+	// Reclaimed are prefixes of further clients, from reclaimed_field_managers.
 	Reclaimed []string
 }
 
 // Of returns the role of the manager of an entry, whichever subresource it has written.
+//
+// The order matters. The provider's own name can begin like that of a known tool, such as "terraform". And the
+// settings only add names: kubectl stays a [Client] even if it is in Adopted.
 func (r Roles) Of(entry metav1.ManagedFieldsEntry) Role {
 	switch role := knownRole(entry.Manager); {
 	case entry.Manager == r.Own:
@@ -52,8 +55,8 @@ func (r Roles) Of(entry metav1.ManagedFieldsEntry) Role {
 	return Other
 }
 
-// IsAdopted reports whether an adoption takes over the fields of an entry. The name of Argo CD's field manager
-// also stands for its second one.
+// IsAdopted reports whether the provider takes over the fields of an entry when it adopts the object. If the settings
+// name argocd-controller, that includes the second manager with which Argo CD syncs objects.
 func (r Roles) IsAdopted(entry metav1.ManagedFieldsEntry) bool {
 	adoptsArgoCD := HasPrefix(metav1.ManagedFieldsEntry{Manager: argoCD}, r.Adopted...)
 	return HasPrefix(entry, r.Adopted...) || (isArgoCDSync(entry) && adoptsArgoCD)
@@ -69,20 +72,24 @@ func (r Roles) IsController(entry metav1.ManagedFieldsEntry) bool {
 // status is its operator, and so counts as [Other]. An example is helm-controller on a HelmRelease.
 func (r Roles) Among(all []metav1.ManagedFieldsEntry, entry metav1.ManagedFieldsEntry) Role {
 	role := r.Of(entry)
-	reports := func(e metav1.ManagedFieldsEntry) bool { return e.Manager == entry.Manager && e.Subresource == "status" }
+	reportsStatus := func(e metav1.ManagedFieldsEntry) bool { return e.Manager == entry.Manager && e.Subresource == "status" }
+
 	isUpdateByTool := role == Tool && entry.Operation == metav1.ManagedFieldsOperationUpdate
-	if isUpdateByTool && slices.ContainsFunc(all, reports) {
+	if isUpdateByTool && slices.ContainsFunc(all, reportsStatus) {
 		return Other
 	}
 	return role
 }
 
-// IsEmbeddedHelm reports whether a field manager is Helm under another name, and the provider takes
-// over Helm's fields. Helm's library names the manager after the program that embeds it. So the
-// annotation of the release identifies the manager. Hooks and CRDs do not have this annotation.
+// IsEmbeddedHelm reports whether a field manager is Helm under another name, and the provider takes over Helm's
+// fields. Helm's library names the manager after the program that embeds it. Apart from the Helm provider for
+// Terraform, such a manager is recognised by owning the annotation with the release's name. Hooks and CRDs do not have
+// this annotation.
 func (r Roles) IsEmbeddedHelm(entry metav1.ManagedFieldsEntry) bool {
 	switch {
 	case !slices.Contains(r.Adopted, Helm), entry.Subresource != "", entry.Manager == r.Own, HasPrefix(entry, Helm):
+		// The user has not asked to take over Helm's fields, or the entry is of a subresource, which Helm does not
+		// write. Or the manager is this provider, or Helm under its own name.
 		return false
 	case knownRole(entry.Manager) == Client:
 		// People set the annotation to hand an object to Helm.
@@ -97,8 +104,10 @@ func OwnsReleaseName(entry metav1.ManagedFieldsEntry) bool {
 	if entry.FieldsV1 == nil {
 		return false
 	}
+
 	owned := fieldpath.NewSet()
 	text := entry.FieldsV1.GetRawBytes()
+	// The search in the text avoids parsing the fields of most entries.
 	return bytes.Contains(text, []byte(annotation)) && owned.FromJSON(bytes.NewReader(text)) == nil &&
 		owned.Has(fieldpath.MakePathOrDie("metadata", "annotations", annotation))
 }
@@ -108,6 +117,7 @@ func HasPrefix(entry metav1.ManagedFieldsEntry, prefixes ...string) bool {
 	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(entry.Manager, prefix) })
 }
 
+// knownRole returns the role that the table [known] gives a name, or [Other]. It compares prefixes, and ignores case.
 func knownRole(name string) Role {
 	for _, row := range known {
 		if len(name) >= len(row.prefix) && strings.EqualFold(name[:len(row.prefix)], row.prefix) {

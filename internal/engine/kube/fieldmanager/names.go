@@ -23,7 +23,8 @@ var known = []struct {
 	prefix string
 	role   Role
 }{
-	{object.AnnotationPrefix + "/", Provider}, // patches, successors and enlarged PVCs
+	// The provider uses such names to patch objects of others, to recreate StatefulSets, and to enlarge PVCs.
+	{object.AnnotationPrefix + "/", Provider},
 
 	{Helm, Tool},
 	{"terraform", Tool},

@@ -33,10 +33,15 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		return
 	}
 	plan.setID()
-	if len(values.UnknownNames(ctx, map[string]attr.Value{
-		"files": configured, "directory": plan.Directory, "name": plan.Name, "namespace": plan.Namespace, "cluster": plan.Cluster,
-		"storage": plan.Storage,
-	})) > 0 {
+	unknown := values.UnknownNames(ctx, map[string]attr.Value{
+		"files":     configured,
+		"directory": plan.Directory,
+		"name":      plan.Name,
+		"namespace": plan.Namespace,
+		"cluster":   plan.Cluster,
+		"storage":   plan.Storage,
+	})
+	if len(unknown) > 0 {
 		plan.setUnknown(ctx)
 		resp.Diagnostics.Append(resp.Plan.Set(ctx, &plan)...)
 		return
@@ -44,7 +49,11 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 	if configured.IsNull() {
 		plan.Files = directoryFiles(ctx, plan.Directory.ValueString(), &resp.Diagnostics)
 	}
-	if !resp.Diagnostics.HasError() && r.planContent(ctx, &plan, state, prior, &resp.Diagnostics) {
+	if resp.Diagnostics.HasError() {
+		return
+	}
+	planned := r.planContent(ctx, &plan, state, prior, &resp.Diagnostics)
+	if planned {
 		resp.Diagnostics.Append(resp.Plan.Set(ctx, &plan)...)
 	}
 }
@@ -56,7 +65,8 @@ func (r *blueprintResource) planContent(
 	cluster := plan.Cluster.ValueString()
 	creates := prior == nil
 	e, connectErr := r.data.engineOf(ctx, cluster)
-	if connectErr == nil && prior != nil && (state.identity() != plan.identity() || state.storage() != plan.storage()) {
+	replaces := prior != nil && (state.identity() != plan.identity() || state.storage() != plan.storage())
+	if connectErr == nil && replaces {
 		prior = nil
 		addWarnings(diags, e.BlueprintReplaced(ctx, state.identity()))
 	}
@@ -115,7 +125,9 @@ func (r *blueprintResource) priorOf(
 	}
 	diags.Append(req.State.Get(ctx, &state)...)
 	stored := readBlueprintPrivate(ctx, req.Private, state, diags)
-	if r.data.replacements.Planned(blueprintInstance(state, stored), req.Plan.Raw.IsNull()) {
+	isDeletion := req.Plan.Raw.IsNull()
+	wantedByOther := r.data.replacements.Planned(blueprintInstance(state, stored), isDeletion)
+	if wantedByOther {
 		diags.AddError("The blueprint already exists", managedTwice("blueprint "+state.ID.ValueString()))
 	}
 	return &stored, state

@@ -57,7 +57,8 @@ func (r *blueprintResource) ValidateConfig(ctx context.Context, req resource.Val
 	var config blueprintModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &config)...)
 	unknown := values.UnknownNames(ctx, map[string]attr.Value{"files": config.Files, "directory": config.Directory})
-	if resp.Diagnostics.HasError() || len(unknown) > 0 || config.Files.IsNull() || config.Directory.IsNull() {
+	hasBoth := !config.Files.IsNull() && !config.Directory.IsNull()
+	if resp.Diagnostics.HasError() || len(unknown) > 0 || !hasBoth {
 		return
 	}
 	found := directoryFiles(ctx, config.Directory.ValueString(), &resp.Diagnostics)

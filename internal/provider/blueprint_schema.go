@@ -129,7 +129,9 @@ func (m blueprintModel) storage() blueprint.Storage {
 // otherStorage replaces a blueprint if its storage changes. To write out the default is not a
 // change.
 func otherStorage(_ context.Context, req planmodifier.StringRequest, resp *stringplanmodifier.RequiresReplaceIfFuncResponse) {
-	resp.RequiresReplace = blueprintModel{Storage: req.StateValue}.storage() != blueprintModel{Storage: req.PlanValue}.storage()
+	before := blueprintModel{Storage: req.StateValue}.storage()
+	after := blueprintModel{Storage: req.PlanValue}.storage()
+	resp.RequiresReplace = before != after
 }
 
 // isIdentityKnown reports whether the identity of the blueprint is known.

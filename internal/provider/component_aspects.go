@@ -49,7 +49,8 @@ func (m componentModel) without(names []string) map[string]attr.Value {
 	schema := componentSchema()
 	maps.DeleteFunc(attributes, func(name string, _ attr.Value) bool {
 		attribute, ok := schema.Attributes[name]
-		return slices.Contains(names, name) || ok && attribute.IsComputed()
+		computed := ok && attribute.IsComputed()
+		return slices.Contains(names, name) || computed
 	})
 	return attributes
 }

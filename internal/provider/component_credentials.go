@@ -160,7 +160,8 @@ func (c *providerData) accessible(from source.Source, own ownAccess) (accessible
 	if c.settings.RegistriesUnknown {
 		return from, []string{registryBlocks}
 	}
-	return fetched.With(c.downloader(withCredentials(c.settings.Registries, own.Registry, from), own)), nil
+	registries := withCredentials(c.settings.Registries, own.Registry, from)
+	return fetched.With(c.downloader(registries, own)), nil
 }
 
 func (c *providerData) downloader(registries source.Registries, own ownAccess) source.Downloader {

@@ -29,8 +29,11 @@ func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 		return
 	}
 	var state map[string]json.RawMessage
-	if err := json.Unmarshal(req.RawState.JSON, &state); err != nil || state[detailsAttribute] == nil && state[overviewAttribute] == nil {
+	if err := json.Unmarshal(req.RawState.JSON, &state); err != nil {
 		// The framework reports an invalid state.
+		return
+	}
+	if state[detailsAttribute] == nil && state[overviewAttribute] == nil {
 		return
 	}
 	delete(state, detailsAttribute)
@@ -49,7 +52,8 @@ func (m *componentModel) setDetails(p preview.Preview, option string) string {
 			return textOrNull(text)
 		}
 		// An overview has neither counts nor a version while variables are unknown.
-		if text = strings.TrimPrefix(text, overview.Title+"\n"); text != "" {
+		text = strings.TrimPrefix(text, overview.Title+"\n")
+		if text != "" {
 			knownTexts = append(knownTexts, text)
 		}
 		return types.StringUnknown()

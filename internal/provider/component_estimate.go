@@ -77,7 +77,8 @@ func isMap(value any) bool {
 // engineOrOffline returns the engine of a component, or one without a cluster if that cannot be used yet.
 func (r *componentResource) engineOrOffline(ctx context.Context, m componentModel) *engine.Engine {
 	var problems diag.Diagnostics
-	if e := r.engineFor(ctx, m, &problems); !problems.HasError() {
+	e := r.engineFor(ctx, m, &problems)
+	if !problems.HasError() {
 		return e
 	}
 	return engine.Offline(r.data.options(m.Cluster.ValueString()))

@@ -12,7 +12,8 @@ import (
 // renewFingerprint updates the fingerprint of a refreshed component, if its state has all arguments. Problems with
 // these are left to the plan, whose configuration may have solved them.
 func (r *componentResource) renewFingerprint(ctx context.Context, e *engine.Engine, state componentModel, refreshed *engine.Refreshed) {
-	if r.data.destroying || state.Source.IsNull() || !state.ValuesWORevision.IsNull() {
+	lacksArguments := state.Source.IsNull() || !state.ValuesWORevision.IsNull()
+	if r.data.destroying || lacksArguments {
 		return
 	}
 	var problems diag.Diagnostics

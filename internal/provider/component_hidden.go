@@ -37,7 +37,8 @@ func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
 		for name, text := range values.KnownEntries(substitute) {
 			ordinary = append(ordinary, map[string]any{name: text})
 		}
-		guessed := slices.DeleteFunc(redact.Credentials(ordinary), func(text string) bool { return text == values.UnknownMarker })
+		isUnknown := func(text string) bool { return text == values.UnknownMarker }
+		guessed := slices.DeleteFunc(redact.Credentials(ordinary), isUnknown)
 		variables.AddGuesses(redact.CredentialVariables(ordinary))
 		versions = append(versions, ordinary)
 		for _, r := range []*redact.Redactor{secrets, c.secrets} {
@@ -51,5 +52,6 @@ func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
 		secrets.AddGuesses(redact.UnmatchedVariables(versions[0], versions[1]))
 	}
 	option := c.settings.PlanDetails
-	return component.Hidden{Texts: secrets, Variables: variables, AllValues: option == config.DetailsOfFields || option == ""}
+	hidesAllValues := option == config.DetailsOfFields || option == ""
+	return component.Hidden{Texts: secrets, Variables: variables, AllValues: hidesAllValues}
 }

@@ -36,7 +36,10 @@ func importIDOf(text string) (importID, bool) {
 	}
 	namespace, name, ok := strings.Cut(qualifiedName, "/")
 	id := importID{Identity: component.Identity{Cluster: inCluster, Namespace: namespace, Name: name}, helm: helm}
-	return id, ok && namespace != "" && name != "" && !strings.ContainsAny(namespace+name, "/:") && (inCluster != "") == hasCluster
+	hasBothNames := ok && namespace != "" && name != ""
+	hasExtraSeparator := strings.ContainsAny(namespace+name, "/:")
+	hasEmptyCluster := hasCluster && inCluster == ""
+	return id, hasBothNames && !hasExtraSeparator && !hasEmptyCluster
 }
 
 // ImportState accepts NAMESPACE/NAME for a component, helm:NAMESPACE/NAME for a Helm release, or the
@@ -98,7 +101,9 @@ func warnOfHelmRelease(ctx context.Context, state componentModel, private privat
 func refuseRenamedRelease(state, proposed componentModel, diags *diag.Diagnostics) {
 	id := state.identity()
 	untouched := state.Status.ValueString() == record.StatusHelmRelease
-	if clusterName := proposed.Cluster.ValueString(); id.Cluster == "" && clusterName != "" && (untouched || state.Status.IsNull()) {
+	clusterName := proposed.Cluster.ValueString()
+	leavesMainCluster := id.Cluster == "" && clusterName != ""
+	if leavesMainCluster && (untouched || state.Status.IsNull()) {
 		id.Cluster = clusterName
 		diags.AddAttributeError(path.Root("cluster"), "The Helm release was looked up in the main cluster", fmt.Sprintf(
 			"The component sets cluster = %q, but the move or import names the release %s of the main cluster. %s\n"+

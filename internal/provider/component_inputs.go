@@ -26,7 +26,8 @@ import (
 // nor write-only. So an import also restores new attributes. The record contains files from the
 // configuration only if the plan masks nothing, because the files may contain the masked values.
 func isInput(name string, s schema.Schema) bool {
-	if name == "name" || name == "namespace" || name == "cluster" || name == component.SetSensitiveInput || credentialAttributes[name] != nil {
+	isIdentity := name == "name" || name == "namespace" || name == "cluster"
+	if isIdentity || name == component.SetSensitiveInput || credentialAttributes[name] != nil {
 		return false
 	}
 	attribute, ok := s.Attributes[name]
@@ -52,7 +53,9 @@ func inputsOf(model any, s schema.Schema) map[string]any {
 			content = withoutNulls(content)
 		}
 		// An empty list of blocks is the same as no blocks.
-		if list, isList := content.([]any); content == nil || isList && len(list) == 0 && s.Blocks[name] != nil {
+		list, isList := content.([]any)
+		hasNoBlocks := isList && len(list) == 0 && s.Blocks[name] != nil
+		if content == nil || hasNoBlocks {
 			continue
 		}
 		inputs[name] = content
@@ -131,7 +134,8 @@ func restored(ctx context.Context, kind attr.Type, content any) (attr.Value, err
 	if err != nil {
 		return nil, err
 	}
-	value, err := tftypes.ValueFromJSONWithOpts(text, kind.TerraformType(ctx), tftypes.ValueFromJSONOpts{IgnoreUndefinedAttributes: true})
+	options := tftypes.ValueFromJSONOpts{IgnoreUndefinedAttributes: true}
+	value, err := tftypes.ValueFromJSONWithOpts(text, kind.TerraformType(ctx), options)
 	if err != nil {
 		return nil, err
 	}

@@ -25,7 +25,8 @@ func (m *componentModel) keepPinnedVersion(ctx context.Context, state *component
 	given, _ := m.source(ctx)
 	chart, isRemote := given.files.(source.RepositoryChart)
 	// path can select a subchart, which has a version of its own.
-	if !isRemote || chart.Version == "" || chart.Reference().Loose || !m.Path.IsNull() {
+	hasExactVersion := isRemote && chart.Version != "" && !chart.Reference().Loose
+	if !hasExactVersion || !m.Path.IsNull() {
 		return
 	}
 	// After a failed or suspended upgrade, the state has the new source and the former revision.

@@ -119,8 +119,12 @@ func hideReleaseValues(ctx context.Context, release map[string]any, private priv
 // addMovedValues completes the values among the inputs of a Helm release with those that a move has put into the state.
 func addMovedValues(ctx context.Context, release map[string]any, state types.Dynamic, private privateReader, diags *diag.Diagnostics) {
 	found, isMap := release["values"].(map[string]any)
+	if !isMap {
+		return
+	}
 	var hidden releaseValues
-	if !isMap || !readPrivate(ctx, private, releaseValuesKey, &hidden, diags) {
+	hasMovedValues := readPrivate(ctx, private, releaseValuesKey, &hidden, diags)
+	if !hasMovedValues {
 		return
 	}
 	revealed, _ := hidden.reveal(ctx, state).(types.Dynamic)

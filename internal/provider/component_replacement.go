@@ -66,7 +66,8 @@ func (r *componentResource) replacementCheck(
 	}
 	planned := tfsdk.Plan{Schema: componentSchema()}
 	var err error
-	planned.Raw, err = (tfprotov6.DynamicValue{MsgPack: stored.Attributes}).Unmarshal(planned.Schema.Type().TerraformType(ctx))
+	encoded := tfprotov6.DynamicValue{MsgPack: stored.Attributes}
+	planned.Raw, err = encoded.Unmarshal(planned.Schema.Type().TerraformType(ctx))
 	if err != nil {
 		diags.AddError("Private state cannot be read", err.Error())
 		return nil
@@ -76,7 +77,9 @@ func (r *componentResource) replacementCheck(
 	if diags.HasError() {
 		return nil
 	}
-	if _, err := r.data.engineOf(ctx, m.Cluster.ValueString()); len(missingInputs(err)) > 0 || !r.data.isClusterKnown(m.Cluster.ValueString()) {
+	_, connectErr := r.data.engineOf(ctx, m.Cluster.ValueString())
+	awaitsKubeconfig := len(missingInputs(connectErr)) > 0
+	if awaitsKubeconfig || !r.data.isClusterKnown(m.Cluster.ValueString()) {
 		return nil
 	}
 	e := r.engineFor(ctx, m, diags)

@@ -43,5 +43,6 @@ func writeOnlyValues(ctx context.Context, config tfsdk.Config, diags *diag.Diagn
 
 // equal reports whether two components have the same attributes.
 func (m *componentModel) equal(other *componentModel) bool {
-	return other != nil && maps.EqualFunc(attributesOf(reflect.ValueOf(*m)), attributesOf(reflect.ValueOf(*other)), attr.Value.Equal)
+	return other != nil &&
+		maps.EqualFunc(attributesOf(reflect.ValueOf(*m)), attributesOf(reflect.ValueOf(*other)), attr.Value.Equal)
 }

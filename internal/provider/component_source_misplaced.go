@@ -85,7 +85,9 @@ func (k misplacedKey) MarkdownDescription(ctx context.Context) string { return k
 // that line with its values.
 func (k misplacedKey) ValidateDynamic(ctx context.Context, req validator.DynamicRequest, resp *validator.DynamicResponse) {
 	given := req.ConfigValue
-	if given.IsNull() || given.IsUnderlyingValueNull() || given.IsUnknown() || given.IsUnderlyingValueUnknown() {
+	isNull := given.IsNull() || given.IsUnderlyingValueNull()
+	isUnknown := given.IsUnknown() || given.IsUnderlyingValueUnknown()
+	if isNull || isUnknown {
 		return
 	}
 	last, _ := req.Path.Steps().LastStep()

@@ -24,7 +24,8 @@ func upgradeVersion0(ctx context.Context, req resource.UpgradeStateRequest, resp
 	text, err := attributesOfVersion1(req.RawState.JSON)
 	if err == nil {
 		options := tfprotov6.UnmarshalOpts{ValueFromJSONOpts: tftypes.ValueFromJSONOpts{IgnoreUndefinedAttributes: true}}
-		resp.State.Raw, err = tfprotov6.RawState{JSON: text}.UnmarshalWithOpts(componentSchema().Type().TerraformType(ctx), options)
+		stateType := componentSchema().Type().TerraformType(ctx)
+		resp.State.Raw, err = tfprotov6.RawState{JSON: text}.UnmarshalWithOpts(stateType, options)
 	}
 	if err != nil {
 		// The error can quote sensitive values.

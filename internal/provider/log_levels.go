@@ -24,7 +24,8 @@ func logLevels(env func(string) string) map[string]string {
 	levels := map[string]string{}
 	for _, name := range []string{"TF_LOG_SDK", "TF_LOG_SDK_PROTO", "TF_LOG_SDK_FRAMEWORK", "TF_LOG_PROVIDER_COMPONENT"} {
 		// TF_LOG_SDK also sets the two that begin with it.
-		if env(name) == "" && (env("TF_LOG_SDK") == "" || !strings.HasPrefix(name, "TF_LOG_SDK")) {
+		setByUser := env(name) != "" || (env("TF_LOG_SDK") != "" && strings.HasPrefix(name, "TF_LOG_SDK"))
+		if !setByUser {
 			levels[name] = level
 		}
 	}

@@ -46,7 +46,8 @@ func (mergeFunction) Run(ctx context.Context, req function.RunRequest, resp *fun
 	for i, argument := range arguments {
 		values, _, err := values.Of(argument)
 		if err != nil {
-			resp.Error = function.ConcatFuncErrors(resp.Error, function.NewArgumentFuncError(int64(i), wording.Sentence(err.Error())))
+			argumentErr := function.NewArgumentFuncError(int64(i), wording.Sentence(err.Error()))
+			resp.Error = function.ConcatFuncErrors(resp.Error, argumentErr)
 		}
 		layers[i] = values
 	}

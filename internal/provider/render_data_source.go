@@ -89,7 +89,8 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	}
 	model.ID = types.StringValue(component.String())
 	model.Digest = types.StringValue(rendering.Digest)
-	model.Objects, model.chartModel = textsValue(rendering.Objects), chartModelOf(rendering.ChartInfo)
+	model.Objects = textsValue(rendering.Objects)
+	model.chartModel = chartModelOf(rendering.ChartInfo)
 	notes, problems := types.ListValueFrom(ctx, types.StringType, append([]string{}, rendering.Notes...))
 	resp.Diagnostics.Append(problems...)
 	model.Notes = notes

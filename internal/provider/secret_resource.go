@@ -76,9 +76,10 @@ func (r *secretResource) Open(ctx context.Context, req ephemeral.OpenRequest, re
 	if e != nil && r.data.isClusterKnown(id.Cluster) {
 		value, err := r.read(ctx, e, id, m)
 		_, absent := errors.AsType[follow.AbsentError](err)
+		comesWithApply := absent && r.data.replacements.IsUnapplied(id.String())
 		if err == nil {
 			m.Value = types.StringValue(value)
-		} else if !absent || !r.data.replacements.IsUnapplied(id.String()) {
+		} else if !comesWithApply {
 			addError(&resp.Diagnostics, err)
 		}
 	}

@@ -141,7 +141,8 @@ func (m *statusModel) setReport(report *health.Report) {
 	m.Health = types.StringValue(string(report.Health))
 	m.Status = types.StringValue(report.Status)
 	m.Reason = types.StringValue(report.Reason)
-	m.Revision, m.Updated = types.Int64Value(report.Revision), types.StringValue(report.Updated.UTC().Format(time.RFC3339))
+	m.Revision = types.Int64Value(report.Revision)
+	m.Updated = types.StringValue(report.Updated.UTC().Format(time.RFC3339))
 	objects := map[string]attr.Value{}
 	unready := map[string]attr.Value{}
 	for _, about := range report.Objects {

@@ -32,7 +32,8 @@ func (c *providerData) engineForCreate(ctx context.Context, name, what string, e
 	_, connectErr := c.engineOf(ctx, name)
 	var lines []string
 	for _, problem := range object.Problems(err) {
-		if !session.IsUnusable(problem) && (connectErr == nil || !c.isOfKubeconfig(name, problem)) {
+		runMaySolve := session.IsUnusable(problem) || (connectErr != nil && c.isOfKubeconfig(name, problem))
+		if !runMaySolve {
 			return nil, nil
 		}
 		for line := range strings.SplitSeq(wording.Sentence(problem.Error()), "\n") {

@@ -37,7 +37,7 @@ func (a *componentAction) Configure(_ context.Context, req action.ConfigureReque
 	a.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
-// actionSchema returns a schema with the attributes of all actions, and some more.
+// actionSchema returns the schema of one action. It has the attributes that all actions share, and those in more.
 func actionSchema(description string, more map[string]schema.Attribute) schema.Schema {
 	cluster, namespace, name := componentReference()
 	attributes := map[string]schema.Attribute{
@@ -55,11 +55,14 @@ func actionSchema(description string, more map[string]schema.Attribute) schema.S
 		},
 	}
 	maps.Copy(attributes, more)
-	return schema.Schema{MarkdownDescription: description + " See [Actions](../guides/watching.md#actions).", Attributes: attributes}
+	return schema.Schema{
+		MarkdownDescription: description + " See [Actions](../guides/watching.md#actions).",
+		Attributes:          attributes,
+	}
 }
 
-// accountOfAction returns the attribute service_account_name of the actions that write.
-func accountOfAction() schema.StringAttribute {
+// serviceAccountAttribute returns the attribute service_account_name of the actions that write.
+func serviceAccountAttribute() schema.StringAttribute {
 	return schema.StringAttribute{
 		Optional:   true,
 		Validators: []validator.String{validate.DNSSubdomain(253)},
@@ -68,19 +71,28 @@ func accountOfAction() schema.StringAttribute {
 	}
 }
 
-// invoke runs an operation on a component, and reports its progress and its error.
+// invoke runs an operation on a component, and reports its progress and its error. account is the action's
+// service_account_name, which may be null.
 func (a *componentAction) invoke(
-	ctx context.Context, m actionModel, account types.String, resp *action.InvokeResponse, operation func(operate.Operator) error,
+	ctx context.Context, m actionModel, account types.String, resp *action.InvokeResponse,
+	operation func(operate.Operator) error,
 ) {
 	if resp.Diagnostics.HasError() {
-		return
+		return // The caller could not read the configuration.
 	}
-	id := component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
+
+	id := component.Identity{
+		Cluster:   m.Cluster.ValueString(),
+		Namespace: m.Namespace.ValueString(),
+		Name:      m.Name.ValueString(),
+	}
 	e := (&connected{a.data}).engineOfKnown(ctx, id.Cluster, "invoked", &resp.Diagnostics)
 	if e == nil {
 		return
 	}
-	// After Ctrl-C, Terraform closes the provider without waiting for the action, which has to clean up.
+
+	// After Ctrl-C, Terraform closes the provider without waiting for the action, which has to clean up. So the
+	// shutdown waits until this function has returned, or until its own time is over.
 	running, done := context.WithCancel(context.WithoutCancel(ctx))
 	defer done()
 	a.data.shutdown.OnExit(func(ctx context.Context) {
@@ -89,6 +101,7 @@ func (a *componentAction) invoke(
 		case <-ctx.Done():
 		}
 	})
+
 	operator, err := e.Operator(ctx, engine.Operation{
 		Component:             id,
 		ServiceAccount:        account.ValueString(),
@@ -100,6 +113,8 @@ func (a *componentAction) invoke(
 		operator.Say = func(line string) { resp.SendProgress(action.InvokeProgressEvent{Message: line}) }
 		err = operation(operator)
 	}
+
+	// Terraform prints the title of an action's error and its first line as one line, so that line stays empty.
 	if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok {
 		// Terraform prints the title of an action's error and its first line as one line.
 		notReady.Lines = append([]string{""}, notReady.Lines...)

@@ -25,7 +25,9 @@ type blueprintList struct {
 func newBlueprintList() list.ListResource { return &blueprintList{} }
 
 // ListResourceConfigSchema describes a list block.
-func (l *blueprintList) ListResourceConfigSchema(_ context.Context, _ list.ListResourceSchemaRequest, resp *list.ListResourceSchemaResponse) {
+func (l *blueprintList) ListResourceConfigSchema(
+	_ context.Context, _ list.ListResourceSchemaRequest, resp *list.ListResourceSchemaResponse,
+) {
 	resp.Schema = listSchema("blueprints")
 }
 
@@ -39,9 +41,11 @@ func (l *blueprintList) List(ctx context.Context, req list.ListRequest, stream *
 func (l *blueprintList) fill(ctx context.Context, e *engine.Engine, id component.Identity, result *list.ListResult) {
 	found, err := e.ReadBlueprint(ctx, id, blueprint.Private{})
 	if err != nil || found.Gone {
+		// A blueprint that was deleted since it was listed gets no attributes, and no error.
 		addError(&result.Diagnostics, err)
 		return
 	}
+
 	model := blueprintModel{
 		Name:         types.StringValue(id.Name),
 		Namespace:    types.StringValue(id.Namespace),
@@ -52,9 +56,15 @@ func (l *blueprintList) fill(ctx context.Context, e *engine.Engine, id component
 	}
 	model.setID()
 	model.setContent(found.Files, found.Digest)
+
 	for attribute, value := range map[string]any{
-		"id": model.ID, "cluster": model.Cluster, "namespace": model.Namespace, "name": model.Name, "files": model.Files, "digest": model.Digest,
-		"version": model.Version,
+		"id":        model.ID,
+		"cluster":   model.Cluster,
+		"namespace": model.Namespace,
+		"name":      model.Name,
+		"files":     model.Files,
+		"digest":    model.Digest,
+		"version":   model.Version,
 	} {
 		result.Diagnostics.Append(result.Resource.SetAttribute(ctx, path.Root(attribute), value)...)
 	}

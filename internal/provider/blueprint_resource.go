@@ -42,7 +42,9 @@ func (r *blueprintResource) Schema(_ context.Context, _ resource.SchemaRequest, 
 }
 
 // IdentitySchema describes what identifies a blueprint.
-func (r *blueprintResource) IdentitySchema(_ context.Context, _ resource.IdentitySchemaRequest, resp *resource.IdentitySchemaResponse) {
+func (r *blueprintResource) IdentitySchema(
+	_ context.Context, _ resource.IdentitySchemaRequest, resp *resource.IdentitySchemaResponse,
+) {
 	resp.IdentitySchema = identitySchema("blueprint")
 }
 
@@ -53,14 +55,18 @@ func (r *blueprintResource) ConfigValidators(context.Context) []resource.ConfigV
 
 // ValidateConfig rejects a directory whose files differ from the attribute files. A configuration
 // that Terraform generates for an import contains both.
-func (r *blueprintResource) ValidateConfig(ctx context.Context, req resource.ValidateConfigRequest, resp *resource.ValidateConfigResponse) {
+func (r *blueprintResource) ValidateConfig(
+	ctx context.Context, req resource.ValidateConfigRequest, resp *resource.ValidateConfigResponse,
+) {
 	var config blueprintModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &config)...)
+
 	unknown := values.UnknownNames(ctx, map[string]attr.Value{"files": config.Files, "directory": config.Directory})
 	hasBoth := !config.Files.IsNull() && !config.Directory.IsNull()
 	if resp.Diagnostics.HasError() || len(unknown) > 0 || !hasBoth {
 		return
 	}
+
 	found := directoryFiles(ctx, config.Directory.ValueString(), &resp.Diagnostics)
 	if !resp.Diagnostics.HasError() && !found.Equal(config.Files) {
 		resp.Diagnostics.AddAttributeError(path.Root("files"), "files and directory differ",
@@ -87,29 +93,36 @@ func (r *blueprintResource) Update(ctx context.Context, req resource.UpdateReque
 
 // apply creates or updates a blueprint. prior is nil for a create.
 func (r *blueprintResource) apply(
-	ctx context.Context, plan blueprintModel, prior *blueprint.Private, state *tfsdk.State, private privateWriter, diags *diag.Diagnostics,
+	ctx context.Context, plan blueprintModel, prior *blueprint.Private, state *tfsdk.State, private privateWriter,
+	diags *diag.Diagnostics,
 ) {
 	e := r.engineOfKnown(ctx, plan.Cluster.ValueString(), "stored", diags)
 	if diags.HasError() {
 		return
 	}
+
 	stored, warnings, err := e.ApplyBlueprint(ctx, plan.blueprint(), prior)
 	addWarnings(diags, warnings)
 	addError(diags, err)
 	if stored == nil {
+		// The new version has not become the current one. But if only the removal of old versions has failed,
+		// the state is stored in spite of the error.
 		return
 	}
+
 	plan.setID()
 	plan.setContent(stored.Files, stored.Digest)
 	if plan.WhatChanges.IsUnknown() {
+		// The plan has not known the files, and Terraform accepts no unknown value after an apply.
 		plan.WhatChanges = types.StringNull()
 	}
+
 	writePrivate(ctx, private, privateKey, stored.Private, diags)
 	diags.Append(state.Set(ctx, &plan)...)
 }
 
-// Read compares state with the cluster. It keeps state while the provider's configuration is not
-// known.
+// Read refreshes a blueprint. It keeps the state while the provider's options for the cluster are not known.
+// After an import, it also restores the arguments that the cluster has stored with the blueprint.
 func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
 	var state blueprintModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
@@ -119,8 +132,10 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	if resp.Diagnostics.HasError() || !r.data.isClusterKnown(state.Cluster.ValueString()) {
 		return
 	}
+
 	found, err := e.ReadBlueprint(ctx, state.identity(), stored)
 	if r.data.skipsUnreachable(err) {
+		// The cluster does not answer, and on_unreachable allows to go on with the state.
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was not refreshed", notRefreshed(err))
 		return
 	}
@@ -132,9 +147,12 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 		resp.State.RemoveResource(ctx)
 		return
 	}
+
+	// Every apply and refresh sets the files, so only an import leaves a state without them.
 	imported := state.Files.IsNull()
 	state.setContent(found.Files, found.Digest)
 	writePrivate(ctx, resp.Private, privateKey, found.Private, &resp.Diagnostics)
+	// If no plan for this instance follows, it is tainted. Terraform does not say so otherwise.
 	r.data.replacements.Refreshed(blueprintInstance(state, found.Private))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	if imported {
@@ -151,9 +169,14 @@ func (r *blueprintResource) Delete(ctx context.Context, req resource.DeleteReque
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	warnings, err := e.DeleteBlueprint(ctx, state.identity(), blueprint.State{Digest: state.Digest.ValueString(), Private: stored})
+
+	warnings, err := e.DeleteBlueprint(ctx, state.identity(), blueprint.State{
+		Digest:  state.Digest.ValueString(),
+		Private: stored,
+	})
 	addWarnings(&resp.Diagnostics, warnings)
 	if r.data.forgetsUnreachable(err) {
+		// The cluster does not answer, and on_unreachable allows to forget the blueprint without deleting it.
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was only removed from state", onlyForgotten(err))
 		return
 	}
@@ -162,27 +185,35 @@ func (r *blueprintResource) Delete(ctx context.Context, req resource.DeleteReque
 
 // ImportState accepts the ID NAMESPACE/NAME, or the identity of a blueprint. The following read gets
 // everything else from the cluster.
-func (r *blueprintResource) ImportState(ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse) {
+func (r *blueprintResource) ImportState(
+	ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse,
+) {
 	const forms = "NAMESPACE/NAME or CLUSTER:NAMESPACE/NAME"
 	id := requestedID(ctx, req, forms, &resp.Diagnostics)
 	if id.helm {
+		// The ID begins with "helm:", which only the import of a component accepts.
 		resp.Diagnostics.AddError("Invalid import ID", "A Helm release cannot become a blueprint. Use an ID of the form "+forms+".")
 	}
 	e := r.engineOfKnown(ctx, id.Cluster, "imported", &resp.Diagnostics)
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
+	// The engine only checks that the blueprint exists, and that no other run is changing it.
 	addError(&resp.Diagnostics, e.ImportBlueprint(ctx, id.Identity))
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	setNames(ctx, &resp.State, id.Identity, &resp.Diagnostics)
 	setIdentity(ctx, resp.Identity, id.Identity, &resp.Diagnostics)
 }
 
-// readBlueprintPrivate returns what private state contains about a blueprint, with the storage from
-// its state. During an import, the storage is not known yet.
-func readBlueprintPrivate(ctx context.Context, private privateReader, state blueprintModel, diags *diag.Diagnostics) blueprint.Private {
+// readBlueprintPrivate returns what private state contains about a blueprint, and adds the argument "storage" of
+// the state. A state without files comes from an import, and does not know the storage yet.
+func readBlueprintPrivate(
+	ctx context.Context, private privateReader, state blueprintModel, diags *diag.Diagnostics,
+) blueprint.Private {
 	var stored blueprint.Private
 	readPrivate(ctx, private, privateKey, &stored, diags)
 	if !state.Files.IsNull() {
@@ -191,7 +222,8 @@ func readBlueprintPrivate(ctx context.Context, private privateReader, state blue
 	return stored
 }
 
-// blueprintInstance returns the instance of a blueprint.
+// blueprintInstance identifies the Terraform resource instance of a blueprint, because Terraform's requests contain
+// no resource address. The prefix tells it from a component.
 func blueprintInstance(m blueprintModel, stored blueprint.Private) replacements.Instance {
 	return replacements.Instance{ID: stored.Instance, Owner: "blueprint " + m.identity().String()}
 }

@@ -87,7 +87,7 @@ func blueprintSchema() schema.Schema {
 					"components can then use the files, too, but the size limit is 1 MiB. Default: `secret`. If you change it, " +
 					"the blueprint is replaced.",
 				PlanModifiers: []planmodifier.String{
-					stringplanmodifier.RequiresReplaceIf(otherStorage, "A different storage replaces the blueprint.",
+					stringplanmodifier.RequiresReplaceIf(replaceIfStorageChanges, "A different storage replaces the blueprint.",
 						"A different storage replaces the blueprint."),
 				},
 				Validators: []validator.String{validate.OneOf(blueprint.Storages...)},
@@ -118,17 +118,23 @@ func blueprintSchema() schema.Schema {
 
 // identity returns the identity of the blueprint.
 func (m blueprintModel) identity() component.Identity {
-	return component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
+	return component.Identity{
+		Cluster:   m.Cluster.ValueString(),
+		Namespace: m.Namespace.ValueString(),
+		Name:      m.Name.ValueString(),
+	}
 }
 
-// storage returns where the blueprint is stored.
+// storage returns where the blueprint is stored. If the argument is null or unknown, that is the default.
 func (m blueprintModel) storage() blueprint.Storage {
 	return blueprint.Storage(values.StringOr(m.Storage, blueprint.Storages[0]))
 }
 
-// otherStorage replaces a blueprint if its storage changes. To write out the default is not a
-// change.
-func otherStorage(_ context.Context, req planmodifier.StringRequest, resp *stringplanmodifier.RequiresReplaceIfFuncResponse) {
+// replaceIfStorageChanges replaces a blueprint if its storage changes. It is no change if the user adds or
+// removes storage = "secret", which is the default.
+func replaceIfStorageChanges(
+	_ context.Context, req planmodifier.StringRequest, resp *stringplanmodifier.RequiresReplaceIfFuncResponse,
+) {
 	before := blueprintModel{Storage: req.StateValue}.storage()
 	after := blueprintModel{Storage: req.PlanValue}.storage()
 	resp.RequiresReplace = before != after
@@ -145,6 +151,7 @@ func (m blueprintModel) blueprint() blueprint.Blueprint {
 	if !m.HistoryLimit.IsNull() && !m.HistoryLimit.IsUnknown() {
 		limit = m.HistoryLimit.ValueInt64()
 	}
+
 	return blueprint.Blueprint{
 		Identity:     m.identity(),
 		Storage:      m.storage(),
@@ -162,7 +169,7 @@ func (m *blueprintModel) setID() {
 	}
 }
 
-// setContent sets the files, and the attributes that depend on them.
+// setContent sets the files, their digest, and the name of their version, which includes that of the blueprint.
 func (m *blueprintModel) setContent(files map[string]string, digest string) {
 	m.Files = textsValue(files)
 	m.Digest = types.StringValue(digest)
@@ -172,7 +179,8 @@ func (m *blueprintModel) setContent(files map[string]string, digest string) {
 	}
 }
 
-// setUnknown plans the attributes that depend on the files as known after apply.
+// setUnknown plans the attributes that depend on the files as known after apply. That includes the files
+// themselves if they come from a directory whose path is unknown.
 func (m *blueprintModel) setUnknown(ctx context.Context) {
 	if len(values.UnknownNames(ctx, map[string]attr.Value{"directory": m.Directory})) > 0 {
 		m.Files = types.MapUnknown(types.StringType)
@@ -182,7 +190,8 @@ func (m *blueprintModel) setUnknown(ctx context.Context) {
 	m.WhatChanges = types.StringUnknown()
 }
 
-// setOverview plans the attribute "what_changes" from the files in state.
+// setOverview plans the attribute "what_changes". It compares the files with those of the state, and is null if
+// none changes.
 func (m *blueprintModel) setOverview(before types.Map) {
 	m.WhatChanges = types.StringNull()
 	if lines := overview.OfFiles(values.Texts(before), values.Texts(m.Files)); len(lines) > 0 {

@@ -25,15 +25,15 @@ var (
 		"service_account_name", "suspend", "stopped", "stop_daemon_sets", "sticky", "additional_managed_types", "values_wo",
 		"values_wo_revision", "regenerate", "timeouts", "export", "reconcile_policy", "render_at_apply",
 	}
-	// partlyUnknown are attributes whose unknown parts are listed separately, or have no effect
-	// before the apply.
-	partlyUnknown = []string{"source", "values", "sensitive_values", "values_wo", "post_build", "timeouts"}
+	// partlyUnknownAttributes can be unknown in parts, such as one key of "values". [componentModel.component]
+	// names those parts itself. "timeouts" has no effect before the apply.
+	partlyUnknownAttributes = []string{"source", "values", "sensitive_values", "values_wo", "post_build", "timeouts"}
 )
 
-// unknownInputs returns the names of unknown attributes that can change the rendered objects. It
-// leaves out attributes that can be unknown in parts.
+// unknownInputs returns the names of unknown arguments that can change the rendered objects. It
+// leaves out the [partlyUnknownAttributes].
 func (m componentModel) unknownInputs(ctx context.Context) []string {
-	return values.UnknownNames(ctx, m.without(append(slices.Clone(partlyUnknown), handlingAttributes...)))
+	return values.UnknownNames(ctx, m.argumentsExcept(append(slices.Clone(partlyUnknownAttributes), handlingAttributes...)))
 }
 
 // unknownSettings returns the names of unknown attributes that decide how the objects are applied.
@@ -43,19 +43,20 @@ func (m componentModel) unknownSettings(ctx context.Context) []string {
 	return values.UnknownNames(ctx, settings)
 }
 
-// without returns the attributes that a user can set, except for some.
-func (m componentModel) without(names []string) map[string]attr.Value {
+// argumentsExcept returns the attributes and blocks that a user can set, except for those in names.
+func (m componentModel) argumentsExcept(names []string) map[string]attr.Value {
 	attributes := attributesOf(reflect.ValueOf(m))
 	schema := componentSchema()
 	maps.DeleteFunc(attributes, func(name string, _ attr.Value) bool {
-		attribute, ok := schema.Attributes[name]
+		attribute, ok := schema.Attributes[name] // A block is not among the attributes, and is never computed.
 		computed := ok && attribute.IsComputed()
 		return slices.Contains(names, name) || computed
 	})
 	return attributes
 }
 
-// renderInputs returns the names of the attributes and blocks that a rendering depends on.
+// renderInputs returns the names of the attributes and blocks that a rendering depends on. They are the
+// arguments of the data source component_render.
 func renderInputs() []string {
 	schema := componentSchema()
 	var names []string
@@ -65,6 +66,7 @@ func renderInputs() []string {
 		}
 	}
 	names = slices.AppendSeq(names, maps.Keys(schema.Blocks))
+
 	return slices.DeleteFunc(names, func(name string) bool {
 		return slices.Contains(handlingAttributes, name) || slices.Contains(clusterAttributes, name)
 	})

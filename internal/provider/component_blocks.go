@@ -62,16 +62,18 @@ func decryptionBlock() schema.Block {
 	}
 }
 
-// decryption reads the block decryption.
+// decryption converts the block "decryption" for the engine. It returns nil if the block is absent or unknown.
 func (m componentModel) decryption(diags *diag.Diagnostics) *component.Decryption {
 	model := values.ObjectAs[decryptionModel](m.Decryption)
 	if model == nil {
 		return nil
 	}
+
 	decryption := &component.Decryption{Environment: model.Environment.ValueBool()}
 	secret := values.ObjectAs[secretModel](model.Secret)
 	if secret != nil {
 		if secret.Name.IsNull() {
+			// The schema cannot require the name: the framework would also demand it if the block is absent.
 			diags.AddAttributeError(path.Root("decryption").AtName("secret"), "Missing name of the Secret",
 				"Set the name argument in the secret block.")
 		}
@@ -159,8 +161,11 @@ func postBuildBlock() schema.Block {
 func patchBlock() schema.Block {
 	target := map[string]schema.Attribute{}
 	for name, what := range map[string]string{
-		"group": "API group of the objects", "version": "API version of the objects", "kind": "Kind of the objects",
-		"name": "Name of the objects", "namespace": "Namespace of the objects",
+		"group":     "API group of the objects",
+		"version":   "API version of the objects",
+		"kind":      "Kind of the objects",
+		"name":      "Name of the objects",
+		"namespace": "Namespace of the objects",
 	} {
 		target[name] = schema.StringAttribute{
 			Optional: true,
@@ -168,6 +173,7 @@ func patchBlock() schema.Block {
 				"the whole string.",
 		}
 	}
+
 	for name, example := range map[string]string{"label": "app=web", "annotation": "tier=front"} {
 		target[name+"_selector"] = schema.StringAttribute{
 			Optional:            true,
@@ -217,14 +223,17 @@ func imageBlock() schema.Block {
 	}
 }
 
-// postBuild reads the block post_build.
+// postBuild converts the block "post_build" for the engine. It returns nil if the block is absent or unknown.
 func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) *component.PostBuild {
 	model := values.ObjectAs[postBuildModel](m.PostBuild)
 	if model == nil {
 		return nil
 	}
+
 	build := &component.PostBuild{ConfigHash: model.ConfigHash.ValueBool()}
 	for name, value := range model.Substitute.Elements() {
+		// A variable that is null counts as not set. An unknown one gets an empty text here, and
+		// [componentModel.unresolvedVariables] names it to the engine.
 		if text, ok := value.(types.String); ok && !text.IsNull() {
 			if build.Substitute == nil {
 				build.Substitute = map[string]string{}
@@ -232,6 +241,7 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 			build.Substitute[name] = text.ValueString()
 		}
 	}
+
 	for _, from := range elementsAs[sourceOfVariables](ctx, model.SubstituteFrom, diags) {
 		build.SubstituteFrom = append(build.SubstituteFrom, component.Reference{
 			Kind:      from.Kind.ValueString(),
@@ -240,9 +250,11 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 			Optional:  from.Optional.ValueBool(),
 		})
 	}
+
 	for _, patch := range elementsAs[patchModel](ctx, model.Patches, diags) {
 		build.Patches = append(build.Patches, patch.patch())
 	}
+
 	for _, image := range elementsAs[imageModel](ctx, model.Images, diags) {
 		build.Images = append(build.Images, component.Image{
 			Name:    image.Name.ValueString(),
@@ -254,6 +266,7 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 	return build
 }
 
+// patch converts a block "patch" for the engine. Its block "target" is optional.
 func (p patchModel) patch() component.Patch {
 	patch := component.Patch{Patch: p.Patch.ValueString()}
 	target := values.ObjectAs[targetModel](p.Target)
@@ -271,7 +284,8 @@ func (p patchModel) patch() component.Patch {
 	return patch
 }
 
-// elementsAs reads the elements of a list of blocks.
+// elementsAs reads the elements of a list of blocks. It returns nil if the list is null or unknown, as with a
+// dynamic block whose for_each is known only at apply.
 func elementsAs[T any](ctx context.Context, list types.List, diags *diag.Diagnostics) []T {
 	if list.IsNull() || list.IsUnknown() {
 		return nil

@@ -18,6 +18,7 @@ type chartModel struct {
 	ChartNotes types.String `tfsdk:"chart_notes"`
 }
 
+// chartModelOf returns the attributes for a state. Those that the chart lacks, such as its NOTES.txt, are null.
 func chartModelOf(info component.ChartInfo) chartModel {
 	m := chartModel{AppVersion: textOrNull(info.AppVersion)}
 	if info.HasNotes {
@@ -26,7 +27,8 @@ func chartModelOf(info component.ChartInfo) chartModel {
 	return m
 }
 
-// plannedChart leaves the notes unknown, because they can depend on lookups and on the clock.
+// plannedChart returns the attributes for a plan. A chart's notes stay unknown, because their template can
+// depend on lookups and on the clock.
 func plannedChart(info component.ChartInfo) chartModel {
 	m := chartModelOf(info)
 	if info.HasNotes {
@@ -35,6 +37,11 @@ func plannedChart(info component.ChartInfo) chartModel {
 	return m
 }
 
+// chartInfo is the reverse of [chartModelOf].
 func (m chartModel) chartInfo() component.ChartInfo {
-	return component.ChartInfo{AppVersion: m.AppVersion.ValueString(), HasNotes: !m.ChartNotes.IsNull(), Notes: m.ChartNotes.ValueString()}
+	return component.ChartInfo{
+		AppVersion: m.AppVersion.ValueString(),
+		HasNotes:   !m.ChartNotes.IsNull(),
+		Notes:      m.ChartNotes.ValueString(),
+	}
 }

@@ -73,8 +73,9 @@ type ownAccess struct {
 	acceptedDigests []string
 }
 
-// credentials reads the attributes, and the files that they name.
+// credentials converts the attributes, and reads the PEM files that they name.
 func (m credentialsModel) credentials(diags *diag.Diagnostics) ownAccess {
+	// inRegistry is the argument of the provider's registry block that takes the content of the same file.
 	read := func(attribute, inRegistry string, file types.String) string {
 		if file.ValueString() == "" {
 			return ""
@@ -88,8 +89,9 @@ func (m credentialsModel) credentials(diags *diag.Diagnostics) ownAccess {
 		}
 		return string(content)
 	}
+
 	return ownAccess{
-		acceptedDigests: texts(m.AcceptChartDigests),
+		acceptedDigests: sortedTexts(m.AcceptChartDigests),
 		Registry: source.Registry{
 			Username:          m.RepositoryUsername.ValueString(),
 			Password:          m.RepositoryPassword.ValueString(),
@@ -101,27 +103,32 @@ func (m credentialsModel) credentials(diags *diag.Diagnostics) ownAccess {
 	}
 }
 
-// withCredentials returns the registries with the credentials of a resource for the addresses of its
-// source. All other settings of the provider still apply, such as require_signature.
+// withCredentials returns the provider's registry blocks, with an added entry for each address of a source. In
+// these entries, the resource's own credentials replace those of the provider. All other settings of the provider
+// still apply, such as require_signature.
 func withCredentials(registries source.Registries, own source.Registry, from source.Source) source.Registries {
 	if own.Username+own.Password+own.CACertificate+own.ClientCertificate == "" {
-		return registries
+		return registries // The resource has no credentials.
 	}
+
 	all := slices.Clone(registries)
 	for _, address := range addressesOf(from) {
 		merged := registries.For(address)
 		merged.URL = address
 		if own.Username != "" || own.Password != "" {
+			// The login of the resource replaces the whole login of the provider, also if that is a token.
 			merged.Username = own.Username
 			merged.Password = own.Password
 			merged.Token = ""
 			if own.PassCredentials && !merged.PassCredentials {
-				// A resource cannot send the secret headers of the provider to other hosts.
+				// pass_credentials also sends the headers to other hosts that the index of a Helm repository names.
+				// They are secrets of the provider, so a resource cannot allow that.
 				merged.Headers = nil
 			}
 			merged.PassCredentials = own.PassCredentials
 		}
 		if own.CACertificate != "" {
+			// A resource that names a CA wants the server verified, even if the provider accepts any certificate.
 			merged.CACertificate = own.CACertificate
 			merged.Insecure = false
 		}
@@ -129,15 +136,18 @@ func withCredentials(registries source.Registries, own source.Registry, from sou
 			merged.ClientCertificate = own.ClientCertificate
 			merged.ClientKey = own.ClientKey
 		}
+		// Of two entries for the same URL, the later one counts.
 		all = append(all, merged)
 	}
 	return all
 }
 
-// addressesOf returns the URLs for which a source looks up its registry.
+// addressesOf returns the URLs for which a source looks up its registry block. It returns nil for the kinds of
+// source that take no credentials from the resource, such as a bucket.
 func addressesOf(from source.Source) []string {
 	switch from := from.(type) {
 	case source.RepositoryChart:
+		// The longest matching URL wins, and the provider may have a block for this very chart.
 		return []string{from.Repository, strings.TrimSuffix(from.Repository, "/") + "/" + from.Name}
 	case source.OCI:
 		return []string{from.URL}
@@ -149,41 +159,56 @@ func addressesOf(from source.Source) []string {
 	return nil
 }
 
-// accessible adds the credentials of the provider and those of the resource to a source on a
-// server. unknown names missing inputs.
-func (c *providerData) accessible(from source.Source, own ownAccess) (accessible source.Source, unknown []string) {
+// sourceWithAccess adds the credentials of the provider and those of the resource to a source on a
+// server. If the provider's are known only at apply, unknown says so, and the source gets none.
+func (c *providerData) sourceWithAccess(
+	from source.Source, own ownAccess,
+) (accessible source.Source, unknown []string) {
+	// From now on, messages mask the credentials of the resource.
 	c.secrets.Add(source.Registries{own.Registry}.Secrets())
+
 	fetched, isFetched := from.(source.Fetched)
 	if !isFetched {
-		return from, nil
+		return from, nil // The source is on no server, like a local directory.
 	}
 	if c.settings.RegistriesUnknown {
 		return from, []string{registryBlocks}
 	}
+
 	registries := withCredentials(c.settings.Registries, own.Registry, from)
 	return fetched.With(c.downloader(registries, own)), nil
 }
 
+// downloader returns the settings for downloads. All components share the cache and the indexes of Helm repositories.
 func (c *providerData) downloader(registries source.Registries, own ownAccess) source.Downloader {
-	return source.Downloader{Registries: registries, Cache: c.sources, Indexes: &c.indexes, AcceptedDigests: own.acceptedDigests}
+	return source.Downloader{
+		Registries:      registries,
+		Cache:           c.sources,
+		Indexes:         &c.indexes,
+		AcceptedDigests: own.acceptedDigests,
+	}
 }
 
+// registryBlocks stands in a list of unknown inputs, which the user reads.
 const registryBlocks = "the registry blocks of the provider"
 
-// giveAccess adds credentials to the source of a component, and to the charts and bases that it refers to.
-// Those of the resource are only for the source.
-func (c *providerData) giveAccess(to *component.Component, own ownAccess) (unknown []string) {
-	to.Source, unknown = c.accessible(to.Source, own)
-	if to.Charts == nil && !to.AllowRemoteBases {
+// giveAccess adds credentials to the source of a component, and to the charts and kustomize bases that it refers to.
+// Those of the resource are only for the source. unknown is as in [providerData.sourceWithAccess].
+func (c *providerData) giveAccess(comp *component.Component, own ownAccess) (unknown []string) {
+	comp.Source, unknown = c.sourceWithAccess(comp.Source, own)
+	if comp.Charts == nil && !comp.AllowRemoteBases {
+		// Without dependency_update and allow_remote_bases, nothing but the source is downloaded.
 		return unknown
 	}
 	if c.settings.RegistriesUnknown {
 		return []string{registryBlocks}
 	}
+
 	access := c.downloader(c.settings.Registries, own)
-	to.Bases = access
-	if to.Charts != nil {
-		to.Charts = access
+	comp.Bases = access
+	if comp.Charts != nil {
+		// Charts must stay nil without dependency_update, because that forbids the download.
+		comp.Charts = access
 	}
 	return unknown
 }

@@ -6,8 +6,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
-// dependentsOf names the components that would stop the deletion of one that gets another name. Terraform plans no
-// deletion for a replacement.
+// dependentsOf returns a warning about the components that depend on one which is replaced. They would stop its
+// deletion. Terraform plans no deletion for a replacement, so the plan of the change has to warn.
 func (c *providerData) dependentsOf(ctx context.Context, replaced *componentModel) []fault.Warning {
 	e, err := c.engineOf(ctx, replaced.Cluster.ValueString())
 	if err != nil {

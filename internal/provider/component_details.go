@@ -21,21 +21,23 @@ const (
 	overviewAttribute = "what_changes"
 )
 
-// forgetDetails removes both texts from the state of a component or blueprint. Terraform upgrades each state
-// before it refreshes and plans, even if the version of the schema is the same.
-// So it takes this for no change.
+// forgetDetails removes "details" and "what_changes" from the state in a request to upgrade it. Terraform upgrades
+// each state before it refreshes and plans, even if the version of the schema is the same. It compares only the
+// upgraded state, so it does not see the removal as a change.
 func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 	if req.RawState == nil {
-		return
+		return // The request has no state.
 	}
+
 	var state map[string]json.RawMessage
 	if err := json.Unmarshal(req.RawState.JSON, &state); err != nil {
 		// The framework reports an invalid state.
 		return
 	}
 	if state[detailsAttribute] == nil && state[overviewAttribute] == nil {
-		return
+		return // The state has neither attribute, so it need not be encoded again.
 	}
+
 	delete(state, detailsAttribute)
 	delete(state, overviewAttribute)
 	if text, err := json.Marshal(state); err == nil {
@@ -43,27 +45,34 @@ func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 	}
 }
 
-// setDetails sets the details and the overview of a plan. If they are known only at apply, it returns the
-// changes that are known already, for a warning.
+// setDetails plans the attributes "details" and "what_changes". option is the provider's plan_details, which is
+// empty if it is known only at apply.
+//
+// A string cannot be partly unknown. So if a text can still change, its attribute stays unknown, and the result
+// has what the text says so far. The caller shows that in a warning.
 func (m *componentModel) setDetails(p preview.Preview, option string) string {
 	var knownTexts []string
 	planned := func(text string, known bool) types.String {
 		if known && option != "" {
 			return textOrNull(text)
 		}
-		// An overview has neither counts nor a version while variables are unknown.
+
+		// While variables are unknown, the title of an overview has neither counts nor a version, and says nothing.
 		text = strings.TrimPrefix(text, overview.Title+"\n")
 		if text != "" {
 			knownTexts = append(knownTexts, text)
 		}
 		return types.StringUnknown()
 	}
+
+	// plan_details = "overview" omits the changed fields, and "manifests" adds the manifests of new objects.
 	if option == config.DetailsOfOverview {
 		m.Details = planned(p.BriefDetails())
 	} else {
 		m.Details = planned(p.Details(option == config.DetailsOfManifests))
 	}
-	// Without its cluster, a plan cannot know the objects that depend on it.
+
+	// The overview stays unknown if the objects depend on a cluster that this plan has not seen.
 	m.WhatChanges = types.StringUnknown()
 	if !p.AwaitsCluster() {
 		m.WhatChanges = planned(p.Overview())

@@ -22,20 +22,27 @@ const estimateTimeout = time.Minute
 
 // These match the names of unknown inputs.
 var (
-	// wholeValues are a text or an object of which not even the keys are known.
+	// wholeValues matches "values" or an entry of its list, such as values[1]. Not even its keys are known then.
 	wholeValues = regexp.MustCompile(`^values(\[\d+\])*$`)
+	// publicValue matches a part of "values", such as values.image.tag, and the arguments set and set_list.
 	publicValue = regexp.MustCompile(`^(values[.\[].*|set|set_list)$`)
+	// secretValue matches the arguments with secret values, and the parts of values_wo.
 	secretValue = regexp.MustCompile(`^(values_wo([.\[].*)?|sensitive_values|set_sensitive)$`)
 )
 
-// unknownWarnings says that the objects of a component are not known. If only single values are unknown,
-// the warning contains an estimate. reported is the result of [reportedUnusedValues], and state is nil for a create.
+// unknownWarnings says that the objects of a component are not known, because the inputs in unknown are not.
+// If these are only single values, the warning contains an estimate: the changes of a rendering with placeholders
+// in their place. A second warning may then name values without effect.
+//
+// reported are those of which an earlier apply has warned. prior and state are nil for a create.
 func (r *componentResource) unknownWarnings(
-	ctx context.Context, c component.Component, unknown []string, reported plan.ReportedUnusedValues, prior *record.Prior,
-	m componentModel, state *componentModel,
+	ctx context.Context, c component.Component, unknown []string, reported plan.ReportedUnusedValues,
+	prior *record.Prior, m componentModel, state *componentModel,
 ) []fault.Warning {
 	warning := unknownWarning(c, unknown)
 	if r.data.settings.SkipChecks.Has(component.CheckEstimate) || c.Suspend || !m.onlyValuesAreUnknown(unknown) {
+		// The user has turned estimates off, or suspend = true prevents any change. Or no placeholder can stand in
+		// for an input, such as the version of the chart.
 		return []fault.Warning{warning}
 	}
 	if slices.ContainsFunc(unknown, wholeValues.MatchString) {
@@ -45,12 +52,17 @@ func (r *componentResource) unknownWarnings(
 			`   values = [file("values.yaml"), { roleArn = aws_iam_role.app.arn }]`)
 		return []fault.Warning{warning}
 	}
+
 	e := r.engineOrOffline(ctx, m)
 	ctx, cancel := context.WithTimeout(ctx, estimateTimeout)
 	defer cancel()
 	if prior == nil {
+		// A create has no former values from which a placeholder could take its type.
 		state = &componentModel{}
 	}
+
+	// The type of a new unknown value is not known either. It is first tried as a text. If there is no estimate
+	// then, for example because a template calculates with the value, it is tried as a number.
 	for _, asNumber := range []bool{false, true} {
 		guesses := guessesFor(c, m, *state, asNumber)
 		guesses.Secret = slices.ContainsFunc(unknown, secretValue.MatchString)
@@ -59,10 +71,13 @@ func (r *componentResource) unknownWarnings(
 			continue
 		}
 		warning.Lines = append(warning.Lines, estimateLines(estimate)...)
+
 		if slices.ContainsFunc(guesses.Replaced, isMap) && !guesses.Secret {
-			// The guess has the former keys of that map, which the configuration may no longer have.
+			// A whole map is unknown, and its placeholder has the keys of the former map. The configuration may no
+			// longer have those keys, so no warning may call them unused.
 			break
 		}
+		// The argument true says that the values change, because an unknown one may differ from that of the state.
 		unused, _ := e.UnusedValues(ctx, &plan.Plan{Preview: estimate.Placeholders[0]}, true, reported)
 		return append([]fault.Warning{warning}, unused...)
 	}
@@ -81,16 +96,20 @@ func (r *componentResource) engineOrOffline(ctx context.Context, m componentMode
 	if !problems.HasError() {
 		return e
 	}
+	// The problems are dropped, because the caller can do without the cluster.
 	return engine.Offline(r.data.options(m.Cluster.ValueString()))
 }
 
-// onlyValuesAreUnknown reports whether all unknown inputs are values. The names of assignments must be known.
+// onlyValuesAreUnknown reports whether all unknown inputs are values for the chart, unlike its source, for example.
 func (m componentModel) onlyValuesAreUnknown(unknown []string) bool {
 	for _, name := range unknown {
 		if !wholeValues.MatchString(name) && !publicValue.MatchString(name) && !secretValue.MatchString(name) {
 			return false
 		}
 	}
+
+	// In set, set_list and set_sensitive, only the "value" of an entry may be unknown. Otherwise it is not clear
+	// where a placeholder belongs, or how Helm reads it.
 	for _, entries := range []types.List{m.Set, m.SetList, m.SetSensitive} {
 		if entries.IsUnknown() {
 			return false
@@ -105,6 +124,7 @@ func (m componentModel) onlyValuesAreUnknown(unknown []string) bool {
 	return true
 }
 
+// isUnknownIn reports whether an object has an unknown attribute of that name. An entry of set_list has no "type".
 func isUnknownIn(object types.Object, name string) bool {
 	value := object.Attributes()[name]
 	return value != nil && value.IsUnknown()
@@ -114,6 +134,8 @@ func isUnknownIn(object types.Object, name string) bool {
 func estimateLines(estimate *preview.Estimate) []string {
 	changes, complete := estimate.Lines()
 	lines := []string{"", " This is an estimate, rendered with placeholders for the unknown values. The apply can differ."}
+
+	// An estimate without changes has no fields, so that case comes first.
 	switch {
 	case len(changes) == 0:
 		lines = append(lines, " It shows no change.")
@@ -125,11 +147,13 @@ func estimateLines(estimate *preview.Estimate) []string {
 	if !complete {
 		lines = append(lines, " It leaves out objects whose names or existence depend on the unknown values.")
 	}
-	return append(lines, estimatedChanges(changes)...)
+
+	return append(lines, indentedParagraph(changes)...)
 }
 
-// estimatedChanges sets the changes of an estimate apart from the text before them.
-func estimatedChanges(changes []string) (lines []string) {
+// indentedParagraph returns lines for a warning: an empty one, and then the changes with an indentation.
+// It returns nothing if there are no changes.
+func indentedParagraph(changes []string) (lines []string) {
 	if len(changes) > 0 {
 		lines = append(lines, "")
 	}

@@ -31,9 +31,12 @@ func exportAttributes() map[string]schema.Attribute {
 					Required:            true,
 					MarkdownDescription: "Key of the object in `objects`, such as `Service/shop/db`. Secrets are not allowed.",
 				},
-				"field": schema.StringAttribute{Required: true, MarkdownDescription: "JSON pointer to the field, such as `/spec/clusterIP`."},
+				"field": schema.StringAttribute{
+					Required:            true,
+					MarkdownDescription: "JSON pointer to the field, such as `/spec/clusterIP`.",
+				},
 			}},
-			Validators: []validator.Map{exportChecks()},
+			Validators: []validator.Map{exportValidator()},
 		},
 		"exports": schema.MapAttribute{
 			Computed:    true,
@@ -44,15 +47,14 @@ func exportAttributes() map[string]schema.Attribute {
 	}
 }
 
-// exportChecks validates the attribute export.
-// It reports each problem at its key.
-func exportChecks() validator.Map {
+// exportValidator validates the attribute "export". It reports each problem at its key.
+func exportValidator() validator.Map {
 	const description = "The keys are names of variables, and the values are fields of objects."
 	return validate.Map(description, func(at path.Path, value types.Map, diags *diag.Diagnostics) {
 		exports := exportOf(value)
 		for _, name := range slices.Sorted(maps.Keys(exports)) {
 			if exports[name].Object == "" || exports[name].Field == "" {
-				continue // not known yet
+				continue // An unknown text reads as empty, and cannot be checked yet.
 			}
 			if err := component.CheckExport(name, exports[name]); err != nil {
 				diags.AddAttributeError(at.AtMapKey(name), "Invalid export", wording.Sentence(err.Error()))
@@ -61,11 +63,13 @@ func exportChecks() validator.Map {
 	})
 }
 
-// exportOf reads the attribute export. It returns nil if there are no exports.
+// exportOf converts the attribute "export" for the engine. An unknown object or field becomes an empty text.
+// It returns nil if there are no exports.
 func exportOf(value types.Map) map[string]component.Export {
 	if len(value.Elements()) == 0 {
 		return nil
 	}
+
 	exports := map[string]component.Export{}
 	for name, element := range value.Elements() {
 		fields, _ := element.(types.Object)
@@ -78,30 +82,33 @@ func exportOf(value types.Map) map[string]component.Export {
 	return exports
 }
 
-// exportsOf returns the attribute exports for known values. A value that is missing becomes otherwise.
+// exportsOf returns the attribute "exports", with the values that were read from live objects. An export whose
+// value is missing or empty gets otherwise, which is unknown in a plan, and null in a state.
 // The attribute is null if the component exports nothing.
 func (m *componentModel) exportsOf(values map[string]string, otherwise types.String) types.Map {
 	if m.Export.IsUnknown() {
-		return types.MapUnknown(types.StringType)
+		return types.MapUnknown(types.StringType) // Not even the names are known.
 	}
+
 	elements := map[string]attr.Value{}
 	for name := range m.Export.Elements() {
 		elements[name] = otherwise
 	}
-	// An import has the values before it has the attribute export.
+	// This loop can add names: the refresh after an import has the values before the state has "export".
 	for name, value := range values {
 		elements[name] = otherwise
 		if value != "" {
 			elements[name] = types.StringValue(value)
 		}
 	}
+
 	if len(elements) == 0 {
 		return types.MapNull(types.StringType)
 	}
 	return types.MapValueMust(types.StringType, elements)
 }
 
-// knownExports returns the exported values of a state.
+// knownExports returns the exported values of a state, without the null ones, whose fields did not exist.
 func (m *componentModel) knownExports() map[string]string {
 	values := values.TextsIfAllKnown(m.Exports)
 	maps.DeleteFunc(values, func(_, value string) bool { return value == "" })

@@ -27,10 +27,10 @@ func fieldAttributes() map[string]schema.Attribute {
 		"ignore_fields": fieldPathsAttribute("Fields that controllers or other tools change, such as `/spec/replicas` with an "+
 			"autoscaler outside the component. The provider sets them when it creates an object. After that, it neither compares nor "+
 			"changes them."+
-			fieldPathsText, fieldPaths(checkIgnoredField)),
+			fieldPathsText, fieldPathsValidator(checkIgnoredField)),
 		"sensitive_fields": fieldPathsAttribute("Fields to mask in `objects` and in all messages, like the data of a Secret. The plan shows "+
 			"`(sensitive, v2)`, and the number grows when the value changes."+
-			fieldPathsText, fieldPaths(component.CheckFieldPath)),
+			fieldPathsText, fieldPathsValidator(component.CheckFieldPath)),
 	}
 }
 
@@ -43,9 +43,9 @@ func fieldPathsAttribute(description string, check validator.Map) schema.Attribu
 	}
 }
 
-// fieldPaths accepts a map from patterns for IDs to lists of JSON pointers.
-// It reports each problem at its key.
-func fieldPaths(check func(pattern, pointer string) error) validator.Map {
+// fieldPathsValidator validates a map from patterns for object IDs to lists of JSON pointers. It calls check for
+// each known pointer, and reports each problem at its key.
+func fieldPathsValidator(check func(pattern, pointer string) error) validator.Map {
 	const description = "The keys are patterns for IDs, and the values are lists of JSON pointers."
 	return validate.Map(description, func(at path.Path, value types.Map, diags *diag.Diagnostics) {
 		for _, pattern := range slices.Sorted(maps.Keys(value.Elements())) {
@@ -58,7 +58,8 @@ func fieldPaths(check func(pattern, pointer string) error) validator.Map {
 	})
 }
 
-// checkIgnoredField also rejects fields that identify an object.
+// checkIgnoredField checks an entry of ignore_fields. Unlike sensitive_fields, that must not select a field
+// that identifies an object, such as /metadata/name.
 func checkIgnoredField(pattern, pointer string) error {
 	if err := component.CheckFieldPath(pattern, pointer); err != nil {
 		return err
@@ -102,7 +103,7 @@ func failedWhenAttribute() schema.Attribute {
 	}
 }
 
-// fieldPathsOf reads an attribute that selects fields.
+// fieldPathsOf converts ignore_fields or sensitive_fields for the engine. It returns nil if there is no entry.
 func fieldPathsOf(value types.Map) component.FieldPaths {
 	if len(value.Elements()) == 0 {
 		return nil

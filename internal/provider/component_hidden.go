@@ -13,44 +13,63 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// hideSecrets returns what plans do not print of a component, and keeps the same texts out of all messages.
-// The models are its configuration and its state. Either can be nil.
+// hideSecrets returns the texts that the plan of a component must not print. It also adds the passwords that it
+// finds to c.secrets, which masks all messages of the provider.
+// The models are the component's configuration and its state. Either can be nil.
 //
-// Terraform does not tell a provider which values are sensitive, so their keys have to.
+// Terraform does not tell a provider which values are sensitive. So in the ordinary arguments, a value counts as
+// secret if its key suggests that, as "password" does.
 func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
 	secrets := redact.New()
 	variables := redact.New()
-	var versions [][]any
+	var versions [][]any // the ordinary values of each model
 	for _, m := range models {
 		if m == nil {
 			continue
 		}
-		// The conversion of the model reports invalid values.
+
+		// Errors are dropped here, because the conversion of the model reports invalid values.
 		content, _, _ := values.Read(m.Values)
 		sensitive, _, _ := values.Read(m.SensitiveValues)
-		// A reference that moves is resolved before the engine reads the inputs, and its errors name the URL.
+
+		// The URL of the source can contain a password. It must be masked this early, because a branch or tag is
+		// resolved before the engine reads the inputs, and errors of that step name the URL.
 		from, _, _ := values.Of(types.DynamicValue(m.Source))
 		c.secrets.Add(object.CredentialsIn(from))
+
+		// The ordinary values are those of "values", set, set_list and post_build.substitute.
 		set, setSensitive := m.assignments()
 		ordinary := append(inputs.Assigned(set), content)
 		substitute, _ := m.PostBuild.Attributes()["substitute"].(types.Map)
 		for name, text := range values.KnownEntries(substitute) {
 			ordinary = append(ordinary, map[string]any{name: text})
 		}
+
 		isUnknown := func(text string) bool { return text == values.UnknownMarker }
 		guessed := slices.DeleteFunc(redact.Credentials(ordinary), isUnknown)
+		// A value such as ${DB_PASSWORD} is no secret. But in the cluster, somebody may have typed the password in
+		// its place, so plans hide a field with such a variable when they compare it with the live one.
 		variables.AddGuesses(redact.CredentialVariables(ordinary))
 		versions = append(versions, ordinary)
 		for _, r := range []*redact.Redactor{secrets, c.secrets} {
 			r.AddGuesses(guessed)
+			// Every message prints these names, so they stay visible even if a password equals one of them.
 			r.Allow(m.Namespace.ValueString(), m.Name.ValueString())
 		}
-		// These are masked where they are rendered, but they can have moved there from another field.
+
+		// The objects mask the fields that derive from set_sensitive and sensitive_values. But the same text may
+		// have been in another field before, whose former value the plan would print.
 		secrets.AddInputChoices(append(inputs.Assigned(setSensitive), sensitive))
 	}
+
+	// If the user adds or removes a variable such as ${DB_PASSWORD}, the other side of the change can be the
+	// chart's default password. So the plan hides that field, too.
 	if len(versions) == 2 {
 		secrets.AddGuesses(redact.UnmatchedVariables(versions[0], versions[1]))
 	}
+
+	// plan_details = "fields" names the changed fields without their values. The option is empty while it is
+	// unknown, and may then turn out to be "fields".
 	option := c.settings.PlanDetails
 	hidesAllValues := option == config.DetailsOfFields || option == ""
 	return component.Hidden{Texts: secrets, Variables: variables, AllValues: hidesAllValues}

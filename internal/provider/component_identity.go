@@ -30,24 +30,37 @@ func identitySchema(what string) identityschema.Schema {
 			OptionalForImport: true,
 			Description:       "Name of the provider's cluster block. It is null for the main cluster.",
 		},
-		"namespace": identityschema.StringAttribute{RequiredForImport: true, Description: "Namespace of the " + what + "'s record."},
-		"name":      identityschema.StringAttribute{RequiredForImport: true, Description: "Name of the " + what + "."},
+		"namespace": identityschema.StringAttribute{
+			RequiredForImport: true,
+			Description:       "Namespace of the " + what + "'s record.",
+		},
+		"name": identityschema.StringAttribute{RequiredForImport: true, Description: "Name of the " + what + "."},
 	}}
 }
 
 // IdentitySchema describes the identity of a component.
-func (r *componentResource) IdentitySchema(_ context.Context, _ resource.IdentitySchemaRequest, resp *resource.IdentitySchemaResponse) {
+func (r *componentResource) IdentitySchema(
+	_ context.Context, _ resource.IdentitySchemaRequest, resp *resource.IdentitySchemaResponse,
+) {
 	resp.IdentitySchema = identitySchema("component")
 }
 
 // setIdentity sets the identity of a component or a blueprint in a response, if Terraform asks for
 // it.
-func setIdentity(ctx context.Context, identity *tfsdk.ResourceIdentity, id component.Identity, diags *diag.Diagnostics) {
+func setIdentity(
+	ctx context.Context, identity *tfsdk.ResourceIdentity, id component.Identity, diags *diag.Diagnostics,
+) {
 	if identity == nil {
 		return
 	}
-	model := identityModel{Cluster: types.StringNull(), Namespace: types.StringValue(id.Namespace), Name: types.StringValue(id.Name)}
+
+	model := identityModel{
+		Cluster:   types.StringNull(),
+		Namespace: types.StringValue(id.Namespace),
+		Name:      types.StringValue(id.Name),
+	}
 	if id.Cluster != "" {
+		// The main cluster has no name, so its identity keeps the null.
 		model.Cluster = types.StringValue(id.Cluster)
 	}
 	diags.Append(identity.Set(ctx, &model)...)
@@ -55,7 +68,11 @@ func setIdentity(ctx context.Context, identity *tfsdk.ResourceIdentity, id compo
 
 // id returns the identity in the form that the engine uses.
 func (m identityModel) id() component.Identity {
-	return component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
+	return component.Identity{
+		Cluster:   m.Cluster.ValueString(),
+		Namespace: m.Namespace.ValueString(),
+		Name:      m.Name.ValueString(),
+	}
 }
 
 // componentReference returns the attributes with which data sources, actions and ephemeral resources

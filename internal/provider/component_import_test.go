@@ -16,7 +16,7 @@ func TestImportIDs(t *testing.T) {
 		"":                 nil, "web": nil, "/web": nil, "shop/": nil, "shop/web/x": nil, ":shop/web": nil, "helm:": nil, "helm:web": nil,
 		"eu:": nil, "eu:fr:shop/web": nil, "shop/web:1": nil,
 	} {
-		got, ok := importIDOf(text)
+		got, ok := parseImportID(text)
 		if ok != (want != nil) || want != nil && got != *want {
 			t.Errorf("%q is %+v (%v), want %+v", text, got, ok, want)
 		}

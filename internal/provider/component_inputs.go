@@ -19,17 +19,19 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
-// isInput reports whether the record stores an attribute or block. It leaves out the identity,
-// credentials, and computed and secret attributes.
+// isInput reports whether the component's record in the cluster stores an attribute or block, so that an import
+// can restore it. These are all arguments that are neither sensitive nor write-only, so new ones need no entry here.
 //
-// One rule decides which inputs the record contains: those that are neither computed nor sensitive
-// nor write-only. So an import also restores new attributes. The record contains files from the
-// configuration only if the plan masks nothing, because the files may contain the masked values.
+// The engine keeps files from the configuration only if the plan masks nothing, because the files may
+// contain the masked values.
 func isInput(name string, s schema.Schema) bool {
+	// The import ID has the identity. set_sensitive is secret, although only its nested values are marked as
+	// sensitive. Credentials, such as repository_username, stay out of the cluster as well.
 	isIdentity := name == "name" || name == "namespace" || name == "cluster"
 	if isIdentity || name == component.SetSensitiveInput || credentialAttributes[name] != nil {
 		return false
 	}
+
 	attribute, ok := s.Attributes[name]
 	if !ok {
 		return s.Blocks[name] != nil
@@ -45,14 +47,17 @@ func inputsOf(model any, s schema.Schema) map[string]any {
 		if !isInput(name, s) {
 			continue
 		}
+
 		content, complete := values.Plain(value)
 		if !complete {
 			continue
 		}
 		if _, isDynamic := value.(types.Dynamic); !isDynamic {
+			// A dynamic attribute, such as "values", keeps its nulls, because there a null removes a chart's default.
 			content = withoutNulls(content)
 		}
-		// An empty list of blocks is the same as no blocks.
+
+		// An empty list of blocks is the same as no blocks. But an empty attribute, such as api_versions = [], is set.
 		list, isList := content.([]any)
 		hasNoBlocks := isList && len(list) == 0 && s.Blocks[name] != nil
 		if content == nil || hasNoBlocks {
@@ -63,7 +68,7 @@ func inputsOf(model any, s schema.Schema) map[string]any {
 	return inputs
 }
 
-// attributesOf returns the fields of a model by the names of their attributes.
+// attributesOf returns the fields of a model by the names of their attributes, including those of embedded structs.
 func attributesOf(model reflect.Value) map[string]attr.Value {
 	all := map[string]attr.Value{}
 	for i := range model.NumField() {
@@ -79,8 +84,8 @@ func attributesOf(model reflect.Value) map[string]attr.Value {
 	return all
 }
 
-// withoutNulls removes null values, which mean that something is not set. This is not true for the
-// attribute values, where a null removes a default.
+// withoutNulls removes the keys with a null value from all maps in a value, because such attributes are not set.
+// It changes the value in place.
 func withoutNulls(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
@@ -103,18 +108,22 @@ type attributeSetter interface {
 	SetAttribute(ctx context.Context, path path.Path, value any) diag.Diagnostics
 }
 
-// restoreInputs sets the inputs from a record in a state without inputs.
-func restoreInputs(ctx context.Context, s schema.Schema, state attributeSetter, inputs map[string]any, diags *diag.Diagnostics) {
+// restoreInputs sets the arguments that [inputsOf] has stored in a record, in the state of an import.
+func restoreInputs(
+	ctx context.Context, s schema.Schema, state attributeSetter, inputs map[string]any, diags *diag.Diagnostics,
+) {
 	for _, name := range slices.Sorted(maps.Keys(inputs)) {
 		if !isInput(name, s) {
-			continue
+			continue // For example, another version of the provider has stored an argument that this one lacks.
 		}
+
 		kind, problems := s.TypeAtPath(ctx, path.Root(name))
 		diags.Append(problems...)
 		if problems.HasError() {
 			continue
 		}
-		value, err := restored(ctx, kind, inputs[name])
+
+		value, err := decodeInput(ctx, kind, inputs[name])
 		if err != nil {
 			diags.AddAttributeWarning(path.Root(name), "An argument was not imported", fmt.Sprintf("This version of the provider cannot "+
 				"read %s from the record in the cluster: %v. Set the argument in the configuration.", name, err))
@@ -124,12 +133,15 @@ func restoreInputs(ctx context.Context, s schema.Schema, state attributeSetter, 
 	}
 }
 
-// restored converts a value from a record to the type of its attribute.
-func restored(ctx context.Context, kind attr.Type, content any) (attr.Value, error) {
+// decodeInput converts a value from a record to the type of its attribute.
+func decodeInput(ctx context.Context, kind attr.Type, content any) (attr.Value, error) {
 	if kind.Equal(types.DynamicType) {
+		// The schema has no type for an attribute such as "values", so the type follows from the content.
 		value, err := values.Attribute(content)
 		return types.DynamicValue(value), err
 	}
+
+	// Terraform's decoder for JSON builds a value of any other type. It skips keys that this schema lacks.
 	text, err := json.Marshal(content)
 	if err != nil {
 		return nil, err

@@ -24,7 +24,9 @@ type componentList struct {
 func newComponentList() list.ListResource { return &componentList{} }
 
 // ListResourceConfigSchema describes a list block.
-func (l *componentList) ListResourceConfigSchema(_ context.Context, _ list.ListResourceSchemaRequest, resp *list.ListResourceSchemaResponse) {
+func (l *componentList) ListResourceConfigSchema(
+	_ context.Context, _ list.ListResourceSchemaRequest, resp *list.ListResourceSchemaResponse,
+) {
 	resp.Schema = listSchema("components")
 }
 
@@ -41,13 +43,22 @@ func (l *componentList) fill(ctx context.Context, e *engine.Engine, id component
 		addError(&result.Diagnostics, err)
 		return
 	}
+
 	chart := chartModelOf(refreshed.ChartInfo)
-	names := map[string]any{
-		"id": id.String(), "cluster": textOrNull(id.Cluster), "namespace": id.Namespace, "name": id.Name, "status": refreshed.Status, "revision": refreshed.Revision,
-		"objects": textsValue(refreshed.Objects), "changes": textsValue(refreshed.Changes), "artifact": artifactValue(refreshed.Artifact),
-		"app_version": chart.AppVersion, "chart_notes": chart.ChartNotes,
+	attributes := map[string]any{
+		"id":          id.String(),
+		"cluster":     textOrNull(id.Cluster),
+		"namespace":   id.Namespace,
+		"name":        id.Name,
+		"status":      refreshed.Status,
+		"revision":    refreshed.Revision,
+		"objects":     textsValue(refreshed.Objects),
+		"changes":     textsValue(refreshed.Changes),
+		"artifact":    artifactValue(refreshed.Artifact),
+		"app_version": chart.AppVersion,
+		"chart_notes": chart.ChartNotes,
 	}
-	for attribute, value := range names {
+	for attribute, value := range attributes {
 		result.Diagnostics.Append(result.Resource.SetAttribute(ctx, path.Root(attribute), value)...)
 	}
 	restoreInputs(ctx, componentSchema(), result.Resource, refreshed.Inputs, &result.Diagnostics)

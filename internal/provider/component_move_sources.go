@@ -10,7 +10,8 @@ import (
 )
 
 // movable lists the resource types that a moved block can turn into a component, by provider and without their
-// versions. Each owns whole objects. After a move from kubernetes_config_map_v1_data, a component would adopt all of aws-auth.
+// versions. Each owns whole objects. Other types own only fields: after a move from kubernetes_config_map_v1_data,
+// a component would adopt a whole ConfigMap, such as aws-auth.
 var movable = map[string][]string{
 	"helm":          {"helm_release"},
 	"kubectl":       {"kubectl_manifest"},
@@ -66,6 +67,7 @@ func acceptsMove(req resource.MoveStateRequest, diags *diag.Diagnostics) bool {
 	if slices.Contains(movable[from], typeVersion.ReplaceAllString(req.SourceTypeName, "")) {
 		return true
 	}
+
 	if from == "kubernetes" {
 		diags.AddError("This resource cannot be moved to a component",
 			"A moved block needs a resource that owns a whole object, and "+req.SourceTypeName+" is not known to do so. "+

@@ -12,29 +12,37 @@ import (
 )
 
 // keepPinnedVersion keeps artifact.revision known in a plan that cannot render, if the source names exactly the
-// installed version of a remote chart. Otherwise, any unknown value would replace the resources that the version triggers.
+// installed version of a remote chart. Users refer to that attribute to replace other resources with each new
+// version. If it became unknown with any unknown value, those would be replaced without a reason.
 // prior is nil for a create.
 func (m *componentModel) keepPinnedVersion(ctx context.Context, state *componentModel, prior *record.Prior) {
 	if prior == nil || !m.Artifact.IsUnknown() {
-		return
+		return // No version is installed, or the plan knows the revision anyway.
 	}
-	// Another chart can spell the same version differently. But a takeover always changes source, which Helm does not record.
+	// Another chart can spell the same version differently, as v1.2.3 for 1.2.3, so the source must be unchanged.
+	// The takeover of a Helm release is exempt: it always changes the source, which Helm does not record.
 	if !m.Source.Equal(state.Source) && prior.Private.Release == nil {
 		return
 	}
+
 	given, _ := m.source(ctx)
 	chart, isRemote := given.files.(source.RepositoryChart)
-	// path can select a subchart, which has a version of its own.
+	// A range, such as ~1.2, is "loose", and can lead to a newer version.
 	hasExactVersion := isRemote && chart.Version != "" && !chart.Reference().Loose
+	// The argument "path" can select a subchart, which has a version of its own.
 	if !hasExactVersion || !m.Path.IsNull() {
 		return
 	}
+
 	// After a failed or suspended upgrade, the state has the new source and the former revision.
 	installed := prior.Artifact.Revision
 	if strings.TrimPrefix(chart.Version, "v") != strings.TrimPrefix(installed, "v") {
 		return
 	}
+
 	m.Artifact = types.ObjectValueMust(artifactTypes(), map[string]attr.Value{
-		"url": types.StringUnknown(), "digest": types.StringUnknown(), "revision": types.StringValue(installed),
+		"url":      types.StringUnknown(),
+		"digest":   types.StringUnknown(),
+		"revision": types.StringValue(installed),
 	})
 }

@@ -26,9 +26,13 @@ func policyValues(attribute string) []string {
 // policiesOf returns the fields of a model that hold policies, by the names of their attributes.
 func policiesOf(m *componentModel) map[string]*types.String {
 	return map[string]*types.String{
-		"adoption_policy": &m.AdoptionPolicy, "reconcile_policy": &m.ReconcilePolicy, "update_policy": &m.UpdatePolicy,
-		"delete_policy": &m.DeletePolicy, "missing_namespaces_policy": &m.MissingNamespacesPolicy, "wait": &m.Wait,
-		"on_not_ready": &m.OnNotReady,
+		"adoption_policy":           &m.AdoptionPolicy,
+		"reconcile_policy":          &m.ReconcilePolicy,
+		"update_policy":             &m.UpdatePolicy,
+		"delete_policy":             &m.DeletePolicy,
+		"missing_namespaces_policy": &m.MissingNamespacesPolicy,
+		"wait":                      &m.Wait,
+		"on_not_ready":              &m.OnNotReady,
 	}
 }
 

@@ -24,13 +24,13 @@ func regenerateAttribute() schema.Attribute {
 			"patterns for the keys of `objects`, such as `Secret/*/web-tls`. `*` alone means all generated values. The value is " +
 			"any string, such as a date. When you change it, the next apply generates new values for the matching objects. See " +
 			"[Generated values](../guides/values-and-secrets.md#keep-or-replace-generated-passwords).",
-		Validators: []validator.Map{idPatterns()},
+		Validators: []validator.Map{idPatternsValidator()},
 	}
 }
 
-// idPatterns accepts maps whose keys are patterns for the IDs of objects.
-// It reports invalid patterns.
-func idPatterns() validator.Map {
+// idPatternsValidator validates a map whose keys are patterns for the IDs of objects. It reports each invalid
+// pattern at its key.
+func idPatternsValidator() validator.Map {
 	const description = "The keys are patterns for IDs."
 	return validate.Map(description, func(at path.Path, value types.Map, diags *diag.Diagnostics) {
 		for _, pattern := range slices.Sorted(maps.Keys(value.Elements())) {

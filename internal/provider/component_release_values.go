@@ -32,8 +32,11 @@ func (r *releaseValues) UnmarshalJSON(text []byte) error {
 	return jsonvalue.Decoder(text).Decode((*map[string]any)(r))
 }
 
-// hide returns a value with placeholders for its texts and numbers, and keeps those. Numbers that are
-// too short to be secret stay, like booleans. Terraform cannot put a text into a collection of numbers.
+// hide returns a copy of a value with placeholders for its texts and numbers, and stores those in r. at is the
+// path of the value, so image.tag becomes "(Helm value image.tag)".
+//
+// Booleans stay, and so do numbers that are too short to be secret. That matters because a placeholder is a text,
+// which Terraform cannot put into a collection of numbers.
 func (r releaseValues) hide(at string, value any) any {
 	const shortestSecret = 4
 	switch v := value.(type) {
@@ -52,17 +55,24 @@ func (r releaseValues) hide(at string, value any) any {
 		}
 		return hidden
 	case string:
+	// Every text is hidden below.
 	default:
+		// This is a number.
 		if len(fmt.Sprint(value)) < shortestSecret {
 			return value
 		}
 	}
+
 	placeholder := redact.ReleaseValue + at + ")"
 	r[placeholder] = value
 	return placeholder
 }
 
-// reveal returns a value with the release's values in place of their placeholders. Unknown values stay.
+// reveal returns a value with the release's values in place of their placeholders. Unknown values stay, and so do
+// placeholders that r lacks.
+//
+// A placeholder can stand for a number, so the elements of a collection may end up with different types. That is
+// why maps become objects, and lists and sets become tuples.
 func (r releaseValues) reveal(ctx context.Context, value attr.Value) attr.Value {
 	if !hasPlaceholder(value) {
 		return value
@@ -76,11 +86,11 @@ func (r releaseValues) reveal(ctx context.Context, value attr.Value) attr.Value 
 				return revealed
 			}
 		}
-	case interface{ Attributes() map[string]attr.Value }:
+	case interface{ Attributes() map[string]attr.Value }: // an object
 		return r.revealObject(ctx, v.Attributes())
-	case interface{ Elements() map[string]attr.Value }:
+	case interface{ Elements() map[string]attr.Value }: // a map
 		return r.revealObject(ctx, v.Elements())
-	case interface{ Elements() []attr.Value }:
+	case interface{ Elements() []attr.Value }: // a list, a set or a tuple
 		items := v.Elements()
 		kinds := make([]attr.Type, len(items))
 		for i, item := range items {
@@ -92,6 +102,7 @@ func (r releaseValues) reveal(ctx context.Context, value attr.Value) attr.Value 
 	return value
 }
 
+// revealObject calls [releaseValues.reveal] for each item of an object or a map, and returns them as an object.
 func (r releaseValues) revealObject(ctx context.Context, items map[string]attr.Value) attr.Value {
 	kinds := make(map[string]attr.Type, len(items))
 	for key, item := range items {
@@ -107,7 +118,8 @@ func hasPlaceholder(value attr.Value) bool {
 	return jsonvalue.ContainsText(content, func(text string) bool { return strings.Contains(text, redact.ReleaseValue) })
 }
 
-// hideReleaseValues moves the values among the inputs of a Helm release into private state.
+// hideReleaseValues replaces the entry "values" of release by placeholders, and writes the real values to private
+// state. release has the arguments that an import or a move is about to put into the state.
 func hideReleaseValues(ctx context.Context, release map[string]any, private privateWriter, diags *diag.Diagnostics) {
 	if values, some := release["values"]; some {
 		hidden := releaseValues{}
@@ -116,36 +128,45 @@ func hideReleaseValues(ctx context.Context, release map[string]any, private priv
 	}
 }
 
-// addMovedValues completes the values among the inputs of a Helm release with those that a move has put into the state.
-func addMovedValues(ctx context.Context, release map[string]any, state types.Dynamic, private privateReader, diags *diag.Diagnostics) {
+// addMovedValues merges two sets of values into the entry "values" of release. That entry has the values that a
+// refresh has read from the Helm release, without the secret ones. state has placeholders for those that a
+// moved block has brought from the helm_release. The values of the release take precedence.
+func addMovedValues(
+	ctx context.Context, release map[string]any, state types.Dynamic, private privateReader, diags *diag.Diagnostics,
+) {
 	found, isMap := release["values"].(map[string]any)
 	if !isMap {
-		return
+		return // Without the entry, the state keeps the moved values as they are.
 	}
 	var hidden releaseValues
 	hasMovedValues := readPrivate(ctx, private, releaseValuesKey, &hidden, diags)
 	if !hasMovedValues {
-		return
+		return // This is an import, or the helm_release had no values.
 	}
+
 	revealed, _ := hidden.reveal(ctx, state).(types.Dynamic)
 	moved, _, err := values.Of(revealed)
 	addError(diags, err)
 	release["values"] = jsonvalue.Merge(moved, found)
 }
 
-// revealReleaseValues replaces the placeholders in a planned model, which may be nil, and in a state with
-// the same values. It returns the function that puts them back into the planned model or a copy of it.
+// revealReleaseValues replaces the placeholders in the values of planned, because the engine needs the real values.
+// planned is nil for a deletion, and state for a create. The result puts the placeholders back into planned, or
+// into a copy of it, before Terraform gets that model.
 func revealReleaseValues(
 	ctx context.Context, planned, state *componentModel, private privateReader, diags *diag.Diagnostics,
 ) func(*componentModel) {
 	if planned == nil || !hasPlaceholder(planned.Values) {
 		return func(*componentModel) {}
 	}
+
 	var hidden releaseValues
 	if state != nil {
-		// The create of a replacement has this private state in the plan, but not in the apply.
+		// A create must not use these values. In a replacement, its plan has this private state, but its
+		// apply does not.
 		readPrivate(ctx, private, releaseValuesKey, &hidden, diags)
 	}
+
 	given := planned.Values
 	planned.Values, _ = hidden.reveal(ctx, given).(types.Dynamic)
 	if hasPlaceholder(planned.Values) {
@@ -153,6 +174,8 @@ func revealReleaseValues(
 			"A placeholder only works in the resource that has imported the Helm release, and not inside a longer string. "+
 				replacePlaceholders)
 	}
+
+	// If the user has not changed the values, they must still equal those of the state.
 	if state != nil && state.Values.Equal(given) {
 		state.Values = planned.Values
 	}
@@ -172,7 +195,8 @@ const replacePlaceholders = `Replace each placeholder with its value. "helm get 
 // warnOfPlaceholders warns if a configuration, which Terraform has generated, contains placeholders.
 func warnOfPlaceholders(values types.Dynamic, diags *diag.Diagnostics) {
 	if hasPlaceholder(values) {
-		// With a path, Terraform would print the values that are filled in already.
+		// The warning names no attribute. Terraform would print its lines, with the real values that the user has
+		// already filled in.
 		diags.AddWarning("The values contain placeholders of a Helm release",
 			"The component deploys the values that they stand for, but it cannot be created again from this configuration. "+
 				replacePlaceholders)

@@ -11,8 +11,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
-// renderedWarning returns the overview of an apply with render_at_apply. The plans before it only had an estimate,
-// which is wrong if a kind has come or gone since.
+// renderedWarning shows what an apply with render_at_apply has changed. The plans before it only had an estimate,
+// which is wrong if a CRD has been installed or removed since. Below the overview, it lists each object that is
+// deleted, recreated or restarted.
 func renderedWarning(applied *plan.Plan) fault.Warning {
 	text := ""
 	disruptions := []string(nil)
@@ -20,10 +21,11 @@ func renderedWarning(applied *plan.Plan) fault.Warning {
 		text, _ = applied.Preview.Overview()
 		disruptions = preview.Disruptions(applied.Preview.Change())
 	}
+
 	overview := strings.Split(strings.TrimSuffix(cmp.Or(text, "No object changes."), "\n"), "\n")
 	return fault.Warning{
 		Title: fmt.Sprintf("The apply has rendered component %s", applied.Preview.Component),
 		Lines: slices.Concat([]string{" With render_at_apply, this replaces the estimate of the plan:"},
-			estimatedChanges(overview), estimatedChanges(disruptions)),
+			indentedParagraph(overview), indentedParagraph(disruptions)),
 	}
 }

@@ -21,7 +21,7 @@ import (
 type replacement struct {
 	// Attributes are those that [replacementAttributes] names, in Terraform's encoding.
 	Attributes []byte `json:"attributes"`
-	// Templates means that the component has values, which decides which files it uses.
+	// Templates means that the component has values. Its files are then templates, which decides which of them it uses.
 	Templates bool `json:"templates,omitempty"`
 }
 
@@ -32,8 +32,11 @@ var replacementAttributes = []string{
 	"accept_chart_digests", "allow_remote_bases", "values_files",
 }
 
-// writeReplacement stores the plan of a create for a deletion that may precede it.
-func writeReplacement(ctx context.Context, private privateWriter, planned tfsdk.Plan, templates bool, diags *diag.Diagnostics) {
+// writeReplacement stores the plan of a create in private state, for a deletion that may precede it. Only the
+// [replacementAttributes] are kept. The others become null, so that the value still fits the schema.
+func writeReplacement(
+	ctx context.Context, private privateWriter, planned tfsdk.Plan, templates bool, diags *diag.Diagnostics,
+) {
 	kind, _ := planned.Schema.Type().TerraformType(ctx).(tftypes.Object)
 	var all map[string]tftypes.Value
 	err := planned.Raw.As(&all)
@@ -44,6 +47,7 @@ func writeReplacement(ctx context.Context, private privateWriter, planned tfsdk.
 		}
 		selected[name] = value
 	}
+
 	var encoded tfprotov6.DynamicValue
 	if err == nil {
 		encoded, err = tfprotov6.NewDynamicValue(kind, tftypes.NewValue(kind, selected))
@@ -55,15 +59,16 @@ func writeReplacement(ctx context.Context, private privateWriter, planned tfsdk.
 	writePrivate(ctx, private, replacementKey, replacement{Attributes: encoded.MsgPack, Templates: templates}, diags)
 }
 
-// replacementCheck returns the function with which a deletion checks the component that replaces it. It
-// returns nil if there is none, or if its cluster is not known.
+// replacementCheck returns the function with which a deletion checks the component that replaces it. For example,
+// its name must be free, and its source must be the approved one. The result is nil if nothing can be checked.
 func (r *componentResource) replacementCheck(
 	ctx context.Context, replaced component.Identity, private privateReader, diags *diag.Diagnostics,
 ) func(context.Context) error {
 	var stored replacement
 	if !readPrivate(ctx, private, replacementKey, &stored, diags) {
-		return nil
+		return nil // No create follows this deletion.
 	}
+
 	planned := tfsdk.Plan{Schema: componentSchema()}
 	var err error
 	encoded := tfprotov6.DynamicValue{MsgPack: stored.Attributes}
@@ -77,14 +82,18 @@ func (r *componentResource) replacementCheck(
 	if diags.HasError() {
 		return nil
 	}
+
+	// The run may still create the cluster of the new component, or the Secret with its kubeconfig.
 	_, connectErr := r.data.engineOf(ctx, m.Cluster.ValueString())
 	awaitsKubeconfig := len(missingInputs(connectErr)) > 0
 	if awaitsKubeconfig || !r.data.isClusterKnown(m.Cluster.ValueString()) {
 		return nil
 	}
+
 	e := r.engineFor(ctx, m, diags)
 	c, _ := r.toComponent(ctx, m, types.DynamicNull(), diags)
 	if stored.Templates {
+		// The values are not stored. Empty ones are enough to select the same files as the plan has.
 		c.Values = map[string]any{}
 	}
 	return func(ctx context.Context) error { return e.CheckReplacement(ctx, c, replaced, m.artifact()) }

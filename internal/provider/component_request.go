@@ -41,7 +41,7 @@ func writeOnlyValues(ctx context.Context, config tfsdk.Config, diags *diag.Diagn
 	return values
 }
 
-// equal reports whether two components have the same attributes.
+// equal reports whether two components have the same attributes. other is nil for the state of a create.
 func (m *componentModel) equal(other *componentModel) bool {
 	return other != nil &&
 		maps.EqualFunc(attributesOf(reflect.ValueOf(*m)), attributesOf(reflect.ValueOf(*other)), attr.Value.Equal)

@@ -23,6 +23,8 @@ type setModel struct {
 	SetSensitive types.List `tfsdk:"set_sensitive"`
 }
 
+// setAttributes returns the attributes set, set_list and set_sensitive. Each is a list of entries with a name
+// and a value.
 func setAttributes() map[string]schema.Attribute {
 	const syntax = "Value, in the syntax of Helm's `--set`. Escape commas and backslashes with a backslash."
 	kind := schema.StringAttribute{
@@ -33,6 +35,7 @@ func setAttributes() map[string]schema.Attribute {
 			validate.OneOf(string(component.AssignAuto), string(component.AssignString), string(component.AssignLiteral)),
 		},
 	}
+
 	entries := func(description string, attributes map[string]schema.Attribute, checks ...validator.Object) schema.Attribute {
 		attributes["name"] = schema.StringAttribute{
 			Required: true,
@@ -46,9 +49,11 @@ func setAttributes() map[string]schema.Attribute {
 			Validators:          []validator.List{listvalidator.NoNullValues()},
 		}
 	}
+
 	return map[string]schema.Attribute{
 		component.SetInput: entries("Single values, as in `helm_release`. They override `values`.", map[string]schema.Attribute{
-			"value": schema.StringAttribute{Optional: true, MarkdownDescription: syntax + " Default: an empty string."}, "type": kind,
+			"value": schema.StringAttribute{Optional: true, MarkdownDescription: syntax + " Default: an empty string."},
+			"type":  kind,
 		}, warnOfDroppedBackslashes()),
 		component.SetListInput: entries("Lists of values, as in `helm_release`. They override `set`.", map[string]schema.Attribute{
 			"value": schema.ListAttribute{
@@ -60,18 +65,19 @@ func setAttributes() map[string]schema.Attribute {
 		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. "+
 			"`objects` [masks](../guides/values-and-secrets.md#pass-a-secret) what derives from them. Terraform keeps them in its "+
 			"state.", map[string]schema.Attribute{
-			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax}, "type": kind,
-		}, wholeSecret(), warnOfDroppedBackslashes()),
+			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax},
+			"type":  kind,
+		}, warnOfSplitSecret(), warnOfDroppedBackslashes()),
 	}
 }
 
-// wholeSecret warns about an entry of set_sensitive whose value Helm splits. A plan cannot show that.
-// It warns without quoting the value.
-func wholeSecret() validator.Object {
+// warnOfSplitSecret warns about an entry of set_sensitive whose value Helm splits. Helm reads the password "a,b=c"
+// as "a", and sets the stray key b. A plan cannot show that, because it masks the value. The warning does not quote it.
+func warnOfSplitSecret() validator.Object {
 	const description = "Commas in the value are escaped."
 	return validate.Object(description, func(_ path.Path, value types.Object, diags *diag.Diagnostics) {
 		if a := assignmentOf(value); len(inputs.StrayKeys(a)) > 0 {
-			// With the path of the attribute, Terraform would print its line of the configuration.
+			// The warning has no path, because Terraform would print that line of the configuration, with the secret.
 			diags.AddWarning("A comma ends a value of set_sensitive", fmt.Sprintf(
 				`Helm reads the value of %q only up to its first comma, and the rest as further assignments. `+
 					`To keep commas, escape them with replace(value, ",", "\\,"), or use sensitive_values.`, a.Name))
@@ -84,7 +90,7 @@ func warnOfDroppedBackslashes() validator.Object {
 	const description = "Backslashes in the value are escaped."
 	return validate.Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
 		if a := assignmentOf(value); a.DropsBackslash() {
-			// With the path of the attribute, Terraform would print its line of the configuration.
+			// The warning has no path, because Terraform would print that line of the configuration, with the value.
 			diags.AddWarning("A value loses a backslash", fmt.Sprintf(
 				`Helm reads a backslash in the value of %s (%q) as an escape, and drops it. `+
 					`To keep backslashes, double them with replace(value, "\\", "\\\\"), or use values or sensitive_values.`, at, a.Name))
@@ -98,6 +104,7 @@ func (m setModel) assignments() (public, secret []component.Assignment) {
 	return public, assignmentsOf(component.SetSensitiveInput, m.SetSensitive)
 }
 
+// assignmentsOf converts the entries of set, set_list or set_sensitive. Each notes its attribute and its position.
 func assignmentsOf(attribute string, entries types.List) []component.Assignment {
 	var all []component.Assignment
 	for i, element := range entries.Elements() {
@@ -110,9 +117,15 @@ func assignmentsOf(attribute string, entries types.List) []component.Assignment 
 	return all
 }
 
+// assignmentOf converts one entry. Its unknown and null parts become empty texts.
 func assignmentOf(entry types.Object) component.Assignment {
-	a := component.Assignment{Name: textIn(entry, "name"), Value: textIn(entry, "value"), Type: component.AssignmentType(textIn(entry, "type"))}
+	a := component.Assignment{
+		Name:  textIn(entry, "name"),
+		Value: textIn(entry, "value"),
+		Type:  component.AssignmentType(textIn(entry, "type")),
+	}
 	if items, isList := entry.Attributes()["value"].(types.List); isList {
+		// This is an entry of set_list.
 		a.Value = helmList(items)
 	}
 	return a

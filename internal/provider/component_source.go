@@ -13,29 +13,34 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
-// givenSource is the child of the attribute source that is set.
+// givenSource is the one kind of source that the user has set, such as source.git, converted for the engine.
 type givenSource struct {
+	// files is where the files come from, unless blueprint names a blueprint in the cluster.
 	files     source.Source
 	blueprint *component.BlueprintRef
-	skipCRDs  bool
-	// dependencyUpdate is the attribute of helm_chart.
+	// skipCRDs and dependencyUpdate are the attributes of source.helm_chart.
+	skipCRDs         bool
 	dependencyUpdate bool
 }
 
-// source reads the child that is set, and returns the names of its unknown parts.
+// source converts the attribute "source". It also returns the names of its parts that are known only at apply.
+// If there are any, the source cannot be loaded.
 func (m componentModel) source(ctx context.Context) (givenSource, []string) {
 	if m.Source.IsUnknown() {
 		return givenSource{}, []string{"source"}
 	}
 	model := values.ObjectAs[sourceModel](m.Source)
 	if model == nil {
-		return givenSource{}, nil
+		return givenSource{}, nil // A state from an import or a move has no source yet.
 	}
 	for _, child := range m.Source.Attributes() {
 		if child.IsUnknown() {
+			// An unknown child may turn out to be null, so not even the kind of source is known.
 			return givenSource{}, []string{"source"}
 		}
 	}
+
+	// The schema allows only one child, so the order of the cases does not matter.
 	switch namespace := m.Namespace.ValueString(); {
 	case !model.Files.IsNull():
 		files, unknown := filesSource(model.Files)
@@ -60,8 +65,8 @@ func (m componentModel) source(ctx context.Context) (givenSource, []string) {
 	return givenSource{}, nil
 }
 
-// readSource converts a child of the attribute source, unless parts of it are unknown. namespace is that of the
-// component, which is the default for objects in the cluster.
+// readSource converts a child of the attribute source, unless parts of it are unknown. M is the model of that child.
+// namespace is that of the component, which is the default for objects in the cluster.
 func readSource[M interface{ given(string) givenSource }](
 	ctx context.Context, name string, child types.Object, namespace string,
 ) (givenSource, []string) {
@@ -82,6 +87,7 @@ func unknownIn(ctx context.Context, path string, object types.Object) []string {
 	return unknown
 }
 
+// filesSource converts source.files. It also returns the paths of the files whose content is unknown.
 func filesSource(files types.Map) (source.Source, []string) {
 	content := source.Files{}
 	var unknown []string
@@ -96,6 +102,7 @@ func filesSource(files types.Map) (source.Source, []string) {
 	return content, unknown
 }
 
+// given converts source.helm_chart, which has either the path of a local chart or a name.
 func (m helmChartModel) given(string) givenSource {
 	given := givenSource{
 		files:            source.HelmChart{Path: m.Path.ValueString()},
@@ -103,6 +110,7 @@ func (m helmChartModel) given(string) givenSource {
 		skipCRDs:         m.SkipCRDs.ValueBool(),
 	}
 	if m.Path.ValueString() == "" {
+		// As in Helm, the name can lead to a chart in a repository, to an archive, or to a local folder.
 		given.files = source.ChartReference{
 			Repository: m.Repository.ValueString(),
 			Name:       m.Name.ValueString(),
@@ -134,7 +142,7 @@ func (m ociModel) given(string) givenSource {
 	}}
 }
 
-// verifyOf reads a known attribute verify. Not all sources support all keys.
+// verifyOf converts a known attribute "verify". Only that of helm_chart has a keyring. A missing key reads as empty.
 func verifyOf(object types.Object) source.Verify {
 	text := func(name string) string {
 		value, _ := object.Attributes()[name].(types.String)

@@ -17,12 +17,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
-// misplacedKey is a key that has no effect in source.
+// misplacedKey is a key that users write inside "source", where it has no effect, such as "values". It is both the
+// validator that warns of the key, and the plan modifier that drops its value; see [withMisplacedKeys].
 type misplacedKey struct {
 	// advice says what to write instead.
 	advice string
-	// beside means that the resource has an attribute of the same name.
-	beside bool
+	// belongsBeside means that the resource has an attribute of the same name beside "source".
+	belongsBeside bool
 }
 
 // misplacedKeys returns the misplaced keys of a kind of source, or of source itself if kind is empty.
@@ -31,9 +32,10 @@ func misplacedKeys(kind string) map[string]misplacedKey {
 		"path":   {"Set `path` beside `source`, not inside it.", true},
 		"values": {"Set `values` beside `source`, not inside it.", true},
 	}
+
 	switch kind {
 	case "helm_chart":
-		delete(keys, "path")
+		delete(keys, "path") // Here, it is the real key for a local chart.
 		keys["chart"] = misplacedKey{advice: "Set `name` for a chart in a repository, or `path` for a local chart."}
 		// Add no key that can hold secrets, such as set: Terraform logs dynamic attributes even if they are sensitive.
 		keys["skip_hooks"] = misplacedKey{"Set `skip_hooks` beside `source`, not inside it.", true}
@@ -64,7 +66,9 @@ func withMisplacedKeys(kinds map[string]schema.Attribute) map[string]schema.Attr
 			}
 		}
 	}
+
 	for kind, attribute := range kinds {
+		// "files" and "directory" are no objects, so they have no keys to misplace.
 		if nested, ok := attribute.(schema.SingleNestedAttribute); ok {
 			declare(kind, nested.Attributes)
 			nested.PlanModifiers = append(nested.PlanModifiers, mayHaveMisplaced{})
@@ -83,22 +87,28 @@ func (k misplacedKey) MarkdownDescription(ctx context.Context) string { return k
 
 // ValidateDynamic warns about a key that is set. The warning has no path, because Terraform would print
 // that line with its values.
-func (k misplacedKey) ValidateDynamic(ctx context.Context, req validator.DynamicRequest, resp *validator.DynamicResponse) {
+func (k misplacedKey) ValidateDynamic(
+	ctx context.Context, req validator.DynamicRequest, resp *validator.DynamicResponse,
+) {
 	given := req.ConfigValue
+	// A dynamic value can be null or unknown on two levels. An unknown one may still turn out to be null.
 	isNull := given.IsNull() || given.IsUnderlyingValueNull()
 	isUnknown := given.IsUnknown() || given.IsUnderlyingValueUnknown()
 	if isNull || isUnknown {
 		return
 	}
+
 	last, _ := req.Path.Steps().LastStep()
 	name := last.String()
 	advice := k.advice
-	if k.beside {
-		var right attr.Value
-		resp.Diagnostics.Append(req.Config.GetAttribute(ctx, path.Root(name), &right)...)
-		if resp.Diagnostics.HasError() || mayRepeat(right, given) {
-			return
+	if k.belongsBeside {
+		var beside attr.Value
+		resp.Diagnostics.Append(req.Config.GetAttribute(ctx, path.Root(name), &beside)...)
+		if resp.Diagnostics.HasError() || mayHaveSameValue(beside, given) {
+			return // If the real attribute has the same value, the user has lost nothing.
 		}
+
+		// The advice gets an example, with aligned equals signs.
 		width := max(len("source"), len(name))
 		advice += fmt.Sprintf("\n\n  %-*s = { ... }\n  %-*s = ...\n\n", width, "source", width, name) +
 			"That can change what the component deploys, so check the next plan."
@@ -106,53 +116,61 @@ func (k misplacedKey) ValidateDynamic(ctx context.Context, req validator.Dynamic
 	resp.Diagnostics.AddWarning(req.Path.String()+" has no effect", advice)
 }
 
-// mayRepeat reports whether an attribute has the value of a misplaced key, or may get it. That happens if
-// one object of the configuration provides both source and the attribute.
-func mayRepeat(right attr.Value, given types.Dynamic) bool {
-	if right.IsUnknown() {
+// mayHaveSameValue reports whether the attribute beside "source" has the value of a misplaced key, or may get it.
+// That happens if one object of the configuration provides both source and the attribute.
+func mayHaveSameValue(beside attr.Value, given types.Dynamic) bool {
+	if beside.IsUnknown() {
 		return true
 	}
 
 	// The types can differ: values_files is a list, but the same expression is a tuple inside source.
-	rightContent, _ := values.Plain(right)
+	besideContent, _ := values.Plain(beside)
 	givenContent, _ := values.Plain(given)
-	return reflect.DeepEqual(rightContent, givenContent)
+	return reflect.DeepEqual(besideContent, givenContent)
 }
 
-// PlanModifyDynamic drops the value of a key.
-func (misplacedKey) PlanModifyDynamic(ctx context.Context, req planmodifier.DynamicRequest, resp *planmodifier.DynamicResponse) {
+// PlanModifyDynamic plans a misplaced key as null. If the user has set it, it raises the flag of [withDroppedFlag].
+func (misplacedKey) PlanModifyDynamic(
+	ctx context.Context, req planmodifier.DynamicRequest, resp *planmodifier.DynamicResponse,
+) {
 	resp.PlanValue = types.DynamicNull()
-	if dropped, ok := ctx.Value(droppedKey{}).(*atomic.Bool); ok && !req.ConfigValue.IsNull() {
+	if dropped, ok := ctx.Value(droppedFlagKey{}).(*atomic.Bool); ok && !req.ConfigValue.IsNull() {
 		dropped.Store(true)
 	}
 }
 
-// mayHaveMisplaced treats an unknown object like one with a misplaced key. Terraform may know the type of such
-// a key, and would refuse the plan because that has another type.
+// mayHaveMisplaced is a plan modifier that treats an unknown object like one with a misplaced key. Terraform may
+// already know the type of such a key, and would refuse a plan in which the key has another type.
 type mayHaveMisplaced struct{ misplacedKey }
 
-// PlanModifyObject notes an unknown object.
-func (mayHaveMisplaced) PlanModifyObject(ctx context.Context, req planmodifier.ObjectRequest, _ *planmodifier.ObjectResponse) {
-	if dropped, ok := ctx.Value(droppedKey{}).(*atomic.Bool); ok && req.ConfigValue.IsUnknown() {
+// PlanModifyObject raises the flag of [withDroppedFlag] for an unknown object. It leaves the plan as it is.
+func (mayHaveMisplaced) PlanModifyObject(
+	ctx context.Context, req planmodifier.ObjectRequest, _ *planmodifier.ObjectResponse,
+) {
+	if dropped, ok := ctx.Value(droppedFlagKey{}).(*atomic.Bool); ok && req.ConfigValue.IsUnknown() {
 		dropped.Store(true)
 	}
 }
 
-type droppedKey struct{}
+// droppedFlagKey is the key of the flag of [withDroppedFlag] in a context.
+type droppedFlagKey struct{}
 
-// noticeDropped returns a context for a plan, and a flag that says whether the plan has dropped a value.
-func noticeDropped(ctx context.Context) (context.Context, *atomic.Bool) {
+// withDroppedFlag returns a context for a plan, and a flag that says afterwards whether the plan has dropped the value
+// of a misplaced key. The plan then differs from the configuration, which the server has to tell Terraform.
+func withDroppedFlag(ctx context.Context) (context.Context, *atomic.Bool) {
 	dropped := new(atomic.Bool)
-	return context.WithValue(ctx, droppedKey{}, dropped), dropped
+	return context.WithValue(ctx, droppedFlagKey{}, dropped), dropped
 }
 
-// withoutMisplacedKeys returns an attribute for a data source. Terraform prints the whole configuration of
-// a data source that it reads at apply, so the values of misplaced keys would reach the plan.
+// withoutMisplacedKeys returns a copy of an attribute for a data source, without misplaced keys on any level.
+// Terraform prints the whole configuration of a data source that it reads at apply, so their values would reach
+// the plan.
 func withoutMisplacedKeys(attribute schema.Attribute) schema.Attribute {
 	nested, ok := attribute.(schema.SingleNestedAttribute)
 	if !ok {
 		return attribute
 	}
+
 	remaining := map[string]schema.Attribute{}
 	for name, child := range nested.Attributes {
 		if !isMisplaced(child) {

@@ -20,6 +20,7 @@ func (r *componentResource) UpgradeState(context.Context) map[int64]resource.Sta
 	return map[int64]resource.StateUpgrader{0: {StateUpgrader: upgradeVersion0}}
 }
 
+// upgradeVersion0 converts a state of version 0 to the current schema. It drops attributes that no longer exist.
 func upgradeVersion0(ctx context.Context, req resource.UpgradeStateRequest, resp *resource.UpgradeStateResponse) {
 	text, err := attributesOfVersion1(req.RawState.JSON)
 	if err == nil {
@@ -27,8 +28,9 @@ func upgradeVersion0(ctx context.Context, req resource.UpgradeStateRequest, resp
 		stateType := componentSchema().Type().TerraformType(ctx)
 		resp.State.Raw, err = tfprotov6.RawState{JSON: text}.UnmarshalWithOpts(stateType, options)
 	}
+
 	if err != nil {
-		// The error can quote sensitive values.
+		// The message omits the error, which can quote sensitive values.
 		resp.Diagnostics.AddError("The state cannot be upgraded",
 			"The state of this resource does not match version 0 of its schema. Restore the state from a backup, or remove the "+
 				"resource with terraform state rm and import it again.")
@@ -48,14 +50,19 @@ func attributesOfVersion1(stored []byte) ([]byte, error) {
 	if err := errors.Join(json.Unmarshal(stored, &old), json.Unmarshal(stored, &rawAttributes)); err != nil {
 		return nil, err
 	}
+
 	attributes := map[string]any{}
 	for name, value := range rawAttributes {
 		attributes[name] = value
 	}
+
+	// Terraform has stored the dynamic attribute as {"value": …, "type": …}. The JSON of its value is the new text.
 	attributes["sensitive_values"] = nil
 	if text := string(old.SensitiveValues.Value); text != "" && text != "null" {
 		attributes["sensitive_values"] = text
 	}
+
+	// The old state does not say what last happened to an object, so each gets the same entry as after an import.
 	changes := map[string]string{}
 	for key := range old.Objects {
 		changes[key] = overview.Imported.String()

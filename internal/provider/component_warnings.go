@@ -12,13 +12,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// dataWarnings returns a warning if the apply may delete data, because the objects are not known
-// yet.
-func (c *providerData) dataWarnings(of component.Component, prior *record.Prior) []fault.Warning {
+// dataWarnings is for a plan whose objects are not known yet. It returns a warning that names the data, such as
+// PVCs, that the apply may delete. A create, whose prior is nil, has none to lose.
+func (c *providerData) dataWarnings(comp component.Component, prior *record.Prior) []fault.Warning {
 	if prior == nil {
 		return nil
 	}
-	if warning, ok := notice.DataWarning(prior, of, c.settings.AnnotationPrefix); ok {
+	if warning, ok := notice.DataWarning(prior, comp, c.settings.AnnotationPrefix); ok {
 		return []fault.Warning{warning}
 	}
 	return nil
@@ -28,6 +28,7 @@ func (c *providerData) dataWarnings(of component.Component, prior *record.Prior)
 const adoptionLine = " This plan cannot tell which of the objects already exist. " +
 	"The apply lists those that it adopts, and fails if adoption_policy forbids that."
 
+// unknownWarning says that a component cannot be rendered, because the inputs in unknown are known only at apply.
 func unknownWarning(c component.Component, unknown []string) fault.Warning {
 	return fault.Warning{
 		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
@@ -48,8 +49,8 @@ func variableNames(names []string) []string {
 	return all
 }
 
-// detailsWarning returns one warning about a plan that does not know everything. It names the objects that depend on
-// unknown variables, and shows the changes that are known already.
+// detailsWarning returns at most one warning about a plan that does not know everything. It names the objects that
+// depend on unknown variables, and shows known, the text about the changes that are known already.
 func detailsWarning(p preview.Preview, known string) []fault.Warning {
 	warning := fault.Warning{Title: fmt.Sprintf("Some changes of component %s are known only at apply", p.Component)}
 	if unresolved := p.Desired.Unresolved(); len(unresolved) > 0 {
@@ -59,12 +60,15 @@ func detailsWarning(p preview.Preview, known string) []fault.Warning {
 		warning.Lines = append(warning.Lines, " These changes are known already:")
 		warning.Lines = append(warning.Lines, strings.Split(strings.TrimSuffix(known, "\n"), "\n")...)
 	}
+
 	if len(warning.Lines) == 0 {
-		return nil
+		return nil // This is the usual case, in which the attributes of the plan show everything.
 	}
 	return []fault.Warning{warning}
 }
 
+// settingsWarning says that the objects were rendered but not checked, because the settings in unknown, such as
+// update_policy, are known only at apply.
 func settingsWarning(c component.Component, unknown []string) fault.Warning {
 	return fault.Warning{
 		Title: fmt.Sprintf("The objects of component %s were not checked", c),
@@ -76,17 +80,22 @@ func settingsWarning(c component.Component, unknown []string) fault.Warning {
 	}
 }
 
+// unresolvedWarning lists the objects that use variables whose values are known only at apply. These are variables
+// of post_build, and the names in exports, which the apply reads from live objects.
 func unresolvedWarning(c component.Component, exports, objects []string) fault.Warning {
 	names := variableNames(c.Unresolved)
 	for _, name := range exports {
 		names = append(names, "exports."+name)
 	}
+
 	lines := []string{" They depend on these variables: " + strings.Join(names, ", ") + ". The apply checks them before it changes anything."}
 	lines = append(lines, phrase.Indented("   ", objects)...)
 	title := fmt.Sprintf("%s of component %s will be known only at apply", phrase.Counted(len(objects), "object", "objects"), c)
 	return fault.Warning{Title: title, Lines: lines}
 }
 
+// missingWarning says that a component cannot be rendered before an input in the cluster can be read, such as the
+// Secret of values_from. missing has a message for each.
 func missingWarning(c component.Component, missing []string) fault.Warning {
 	return fault.Warning{
 		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
@@ -95,6 +104,8 @@ func missingWarning(c component.Component, missing []string) fault.Warning {
 	}
 }
 
+// offlineWarning says that a component was planned without its cluster, because the provider's options in unknown
+// are known only at apply.
 func offlineWarning(c component.Component, unknown []string) fault.Warning {
 	return fault.Warning{
 		Title: fmt.Sprintf("The cluster of component %s is not known yet", c),

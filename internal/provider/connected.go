@@ -26,10 +26,12 @@ func (r *connected) engine(ctx context.Context, cluster string, diags *diag.Diag
 		diags.AddError("The provider is not configured", "Terraform has used the resource before it configured the provider.")
 		return nil
 	}
+
 	e, err := r.data.engineOf(ctx, cluster)
 	var otherWays []string
 	if cluster == "" && len(r.data.settings.Clusters) > 0 {
-		// A moved helm_release is refreshed before any plan sees that its component sets cluster.
+		// If the main cluster is not configured, the user may mean one of the cluster blocks. For example, a moved
+		// helm_release is refreshed before any plan sees that its component sets "cluster".
 		otherWays = []string{"To use a cluster block instead, name it in the cluster argument or the import ID.",
 			fault.NamedClusterAdvice("CLUSTER:NAMESPACE/RELEASE")}
 	}
@@ -37,12 +39,13 @@ func (r *connected) engine(ctx context.Context, cluster string, diags *diag.Diag
 	return e
 }
 
-// engineOfKnown returns the engine of a cluster whose options are known. Otherwise, it reports that
-// nothing can be "imported" or "deleted", for example.
+// engineOfKnown is like [connected.engine] for work that needs the cluster. If its options are known only at apply,
+// it reports that nothing can be "imported" or "deleted", which is the word in doing. It returns nil if diags
+// has any error.
 func (r *connected) engineOfKnown(ctx context.Context, cluster, doing string, diags *diag.Diagnostics) *engine.Engine {
 	e := r.engine(ctx, cluster, diags)
 	if e != nil && !r.data.isClusterKnown(cluster) {
-		r.data.addUnknown(diags, cluster, "Nothing can be "+doing)
+		r.data.addUnknownClusterError(diags, cluster, "Nothing can be "+doing)
 	}
 	if diags.HasError() {
 		return nil

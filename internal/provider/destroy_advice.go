@@ -9,11 +9,13 @@ import (
 const destroyAdvice = "If this error stops a destroy, add -refresh=false to that command."
 
 // adviseOnDestroy adds a way out to the last error in the plan of a create or an update. Before a destroy,
-// Terraform plans the configuration as it is, and ends with the errors of that plan. A tainted resource is planned as a create.
+// Terraform plans the configuration as it is, and ends with the errors of that plan, unless it has -refresh=false.
+// A tainted resource is planned as a create.
 func adviseOnDestroy(req *tfprotov6.PlanResourceChangeRequest, diagnostics []*tfprotov6.Diagnostic) {
 	if !isPresent(req.ProposedNewState) {
-		return
+		return // This is the plan of the deletion itself, which -refresh=false does not skip.
 	}
+
 	for _, d := range slices.Backward(diagnostics) {
 		if d.Severity == tfprotov6.DiagnosticSeverityError {
 			d.Detail += "\n\n" + destroyAdvice

@@ -20,6 +20,8 @@ func addError(diags *diag.Diagnostics, err error) {
 	}
 }
 
+// addProblem reports one problem. The type of the error decides the title, and whether Terraform shows the
+// attribute that has caused it.
 func addProblem(diags *diag.Diagnostics, err error) {
 	var input *fault.InputError
 	var missing *fault.MissingInputError
@@ -27,10 +29,15 @@ func addProblem(diags *diag.Diagnostics, err error) {
 	var ofObject *fault.ObjectError
 	var component *fault.ComponentError
 	var notReady *fault.NotReadyError
+
+	// If a permission is missing, this has the kubectl commands that grant it.
 	grant := ""
 	if advice := session.GrantAdvice(err); advice != "" {
 		grant = "\n\n" + advice
 	}
+
+	// The order matters, because one error can wrap another. Those that bring their own title come first. The
+	// general errors of an attribute or of the source come last.
 	switch {
 	case errors.As(err, &notReady):
 		diags.AddError(notReady.Title(), notReady.Error())
@@ -39,6 +46,7 @@ func addProblem(diags *diag.Diagnostics, err error) {
 	case errors.As(err, &component):
 		diags.AddError(component.Title, wording.Sentence(component.Error())+grant)
 	case errors.As(err, &missing) && missing.Absent != "":
+		// For example, the Secret of values_from does not exist. In the next case, reading it may be forbidden.
 		diags.AddError("An input does not exist", missing.Error())
 	case errors.As(err, &missing):
 		diags.AddError("An input cannot be read", missing.Error())
@@ -70,8 +78,9 @@ func inputTitle(attribute string) string {
 	return "Invalid " + attribute
 }
 
-// sourceTitle returns the title for a problem in the files of a source. Problems of one manifest
-// have another title than those of templates, charts and kustomizations.
+// sourceTitle returns the title for a problem in the files of a source. The problem is in one manifest if the error
+// knows the name of the object, or the number of its YAML document. Otherwise, it is in a template, a chart or a
+// kustomization.
 func sourceTitle(err error) string {
 	var manifest *object.Error
 	if errors.As(err, &manifest) && (manifest.ID.Name != "" || manifest.Origin.Document > 0) {

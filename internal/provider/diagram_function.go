@@ -48,6 +48,7 @@ func (diagramFunction) Run(ctx context.Context, req function.RunRequest, resp *f
 	if resp.Error != nil {
 		return
 	}
+
 	text, err := diagram.Of(objects)
 	if err != nil {
 		resp.Error = function.NewArgumentFuncError(0,

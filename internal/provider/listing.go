@@ -38,8 +38,10 @@ func listSchema(what string) schema.Schema {
 	}
 }
 
-// listAll answers a list block. If Terraform asks for attributes, fill reads them for each identity.
-func listAll(ctx context.Context, req list.ListRequest, stream *list.ListResultsStream, at *connected,
+// listAll answers a list block of terraform query. find returns the identities in a namespace, or in all if that is
+// empty. If Terraform asks for attributes, too, fill reads them for each identity.
+func listAll(
+	ctx context.Context, req list.ListRequest, stream *list.ListResultsStream, at *connected,
 	find func(*engine.Engine, context.Context, string) ([]component.Identity, error),
 	fill func(context.Context, *engine.Engine, component.Identity, *list.ListResult),
 ) {
@@ -50,18 +52,22 @@ func listAll(ctx context.Context, req list.ListRequest, stream *list.ListResults
 		stream.Results = list.ListResultsStreamDiagnostics(diags)
 		return
 	}
+
 	found, err := find(e, ctx, query.Namespace.ValueString())
 	if err != nil {
 		addError(&diags, err)
 		stream.Results = list.ListResultsStreamDiagnostics(diags)
 		return
 	}
+
 	stream.Results = func(push func(list.ListResult) bool) {
 		for i, id := range found {
+			// The cluster does not store the name of its block in the provider.
 			id.Cluster = query.Cluster.ValueString()
 			if req.Limit > 0 && int64(i) >= req.Limit {
-				return
+				return // The list block has set a limit.
 			}
+
 			result := req.NewListResult(ctx)
 			result.DisplayName = id.String()
 			setIdentity(ctx, result.Identity, id, &result.Diagnostics)

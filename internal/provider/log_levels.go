@@ -14,16 +14,17 @@ func LimitLogs() {
 	}
 }
 
-// logLevels returns the variables for the log levels of the libraries. It leaves out those that
-// the user has set.
+// logLevels returns the environment variables that give the libraries the log level at which Terraform keeps
+// the lines of providers. It leaves out those that the user has set.
 func logLevels(env func(string) string) map[string]string {
 	level := strings.ToUpper(cmp.Or(env("TF_LOG_PROVIDER"), env("TF_LOG"), "OFF"))
 	if level == "JSON" {
-		level = "TRACE"
+		level = "TRACE" // TF_LOG=JSON means all lines, in another format.
 	}
+
 	levels := map[string]string{}
 	for _, name := range []string{"TF_LOG_SDK", "TF_LOG_SDK_PROTO", "TF_LOG_SDK_FRAMEWORK", "TF_LOG_PROVIDER_COMPONENT"} {
-		// TF_LOG_SDK also sets the two that begin with it.
+		// TF_LOG_SDK also sets the two variables that begin with its name.
 		setByUser := env(name) != "" || (env("TF_LOG_SDK") != "" && strings.HasPrefix(name, "TF_LOG_SDK"))
 		if !setByUser {
 			levels[name] = level

@@ -42,6 +42,8 @@ func (mergeFunction) Run(ctx context.Context, req function.RunRequest, resp *fun
 	if resp.Error != nil {
 		return
 	}
+
+	// The loop goes on after an error, so that the user hears of all invalid arguments at once.
 	layers := make([]map[string]any, len(arguments))
 	for i, argument := range arguments {
 		values, _, err := values.Of(argument)
@@ -54,6 +56,7 @@ func (mergeFunction) Run(ctx context.Context, req function.RunRequest, resp *fun
 	if resp.Error != nil {
 		return
 	}
+
 	all, err := values.Dynamic(inputs.MergeValues(layers...))
 	if err != nil {
 		resp.Error = function.NewFuncError(wording.Sentence(err.Error()))

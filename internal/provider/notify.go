@@ -14,8 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
-// notifyTime limits the time to send an event.
-const notifyTime = 5 * time.Second
+// notifyTimeout limits the time to send an event.
+const notifyTimeout = 5 * time.Second
 
 // fluxEvent is an event in the format of Flux's notification controller (its API
 // "event/v1beta1").
@@ -41,16 +41,19 @@ type involvedObject struct {
 // eventGroup is the API group of the involved object. Flux only passes on metadata with this prefix.
 const eventGroup = "terraform-provider-component"
 
-// notify sends an event about a component to events_address, which is secret like the path of any webhook. It
-// returns immediately, and only logs errors. The provider waits for unsent events only before it exits, so a
-// receiver that hangs costs 1.5 seconds once.
+// notify sends an event about a component to events_address, if the provider has one. That address is secret like
+// the path of any webhook. notify returns immediately, and only logs errors. The provider waits for unsent events
+// only before it exits, so a receiver that hangs costs 1.5 seconds once.
 func (c *providerData) notify(ctx context.Context, id component.Identity, end outcome) {
 	if c.settings.EventsAddress == "" {
 		return
 	}
+
 	event := eventOf(id, end)
 	event.Message = c.secrets.Clean(event.Message)
-	posting, cancel := context.WithTimeout(context.WithoutCancel(ctx), notifyTime)
+
+	// Terraform's request ends before the event is sent, so its cancellation must not apply.
+	posting, cancel := context.WithTimeout(context.WithoutCancel(ctx), notifyTimeout)
 	posted := make(chan struct{})
 	go func() {
 		defer close(posted)
@@ -59,6 +62,7 @@ func (c *providerData) notify(ctx context.Context, id component.Identity, end ou
 			c.log(posting, "The event about component "+id.String()+" was not sent: "+err.Error())
 		}
 	}()
+
 	c.shutdown.OnExit(func(ctx context.Context) {
 		select {
 		case <-posted:
@@ -75,7 +79,7 @@ type outcome struct {
 	err               error
 }
 
-// operation contains the reasons of the events about an operation.
+// operation is an apply or a deletion. It has the field "reason" of the event for each result.
 type operation struct{ succeeded, failed string }
 
 var (
@@ -87,16 +91,22 @@ var (
 func eventOf(id component.Identity, end outcome) fluxEvent {
 	now := time.Now().UTC()
 	event := fluxEvent{
-		InvolvedObject: involvedObject{APIVersion: eventGroup + "/v1", Kind: "Component", Namespace: id.Namespace, Name: id.Name},
-		Severity:       "info",
-		Timestamp:      now,
-		Reason:         end.operation.succeeded,
-		Message:        "component " + id.String() + ": " + end.summary,
+		InvolvedObject: involvedObject{
+			APIVersion: eventGroup + "/v1",
+			Kind:       "Component",
+			Namespace:  id.Namespace,
+			Name:       id.Name,
+		},
+		Severity:  "info",
+		Timestamp: now,
+		Reason:    end.operation.succeeded,
+		Message:   "component " + id.String() + ": " + end.summary,
 		// Without a token, Flux drops events that repeat another one of the last minutes.
 		Metadata:            map[string]string{eventGroup + "/token": now.Format(time.RFC3339Nano)},
 		ReportingController: "terraform-provider-component",
 	}
 	event.ReportingInstance, _ = os.Hostname() // the field is optional
+
 	if end.err != nil {
 		event.Severity = "error"
 		event.Reason = end.operation.failed
@@ -106,11 +116,13 @@ func eventOf(id component.Identity, end outcome) fluxEvent {
 		event.Metadata[eventGroup+"/revision"] = end.revision
 	}
 	if id.Cluster != "" {
+		// Only a cluster block has a name. The main cluster has none.
 		event.Metadata[eventGroup+"/cluster"] = id.Cluster
 	}
 	return event
 }
 
+// post sends an event as JSON. A status of 300 or above is an error.
 func post(ctx context.Context, address string, event fluxEvent) error {
 	body, err := json.Marshal(event)
 	if err != nil {
@@ -121,6 +133,7 @@ func post(ctx context.Context, address string, event fluxEvent) error {
 		return err
 	}
 	req.Header.Set("Content-Type", "application/json")
+
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
 		return err

@@ -38,7 +38,9 @@ type overviewModel struct {
 }
 
 // Metadata names the data source.
-func (d *overviewDataSource) Metadata(_ context.Context, _ datasource.MetadataRequest, resp *datasource.MetadataResponse) {
+func (d *overviewDataSource) Metadata(
+	_ context.Context, _ datasource.MetadataRequest, resp *datasource.MetadataResponse,
+) {
 	resp.TypeName = "component_overview"
 }
 
@@ -54,7 +56,7 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 				MarkdownDescription: "Namespace of the components. Default: all namespaces.",
 				Validators:          []validator.String{validate.DNSLabel()},
 			},
-			"grace_period": gracePeriod(),
+			"grace_period": gracePeriodAttribute(),
 
 			"ready": schema.BoolAttribute{
 				Computed:            true,
@@ -79,7 +81,9 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 }
 
 // Configure stores the data of the provider.
-func (d *overviewDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
+func (d *overviewDataSource) Configure(
+	_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse,
+) {
 	d.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
@@ -90,15 +94,17 @@ func (d *overviewDataSource) Read(ctx context.Context, req datasource.ReadReques
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	e := engineOfData(ctx, d.data, model.Cluster.ValueString(), &resp.Diagnostics)
+
+	e := engineForDataSource(ctx, d.data, model.Cluster.ValueString(), &resp.Diagnostics)
 	if e == nil {
 		return
 	}
-	reports, err := e.Overview(ctx, model.Namespace.ValueString(), graceOf(model.GracePeriod))
+	reports, err := e.Overview(ctx, model.Namespace.ValueString(), parseGracePeriod(model.GracePeriod))
 	if err != nil {
 		addError(&resp.Diagnostics, err)
 		return
 	}
+
 	model.setReports(reports)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
@@ -110,12 +116,14 @@ func (m *overviewModel) setReports(reports []*health.Report) {
 	for _, one := range reports {
 		m.Components[one.Component] = string(one.Health)
 	}
+
 	worst := health.Worst(reports)
 	if worst == nil {
 		m.Ready = types.BoolValue(false)
 		m.Message = types.StringValue("no component exists")
 		return
 	}
+
 	m.Ready = types.BoolValue(worst.Health.Good())
 	m.Health = types.StringValue(string(worst.Health))
 	m.Message = types.StringValue("")
@@ -136,8 +144,8 @@ func healthWords() string {
 	return wording.Codes(words)
 }
 
-// gracePeriod returns the attribute grace_period of data sources.
-func gracePeriod() schema.StringAttribute {
+// gracePeriodAttribute returns the attribute grace_period of data sources.
+func gracePeriodAttribute() schema.StringAttribute {
 	return schema.StringAttribute{
 		Optional:   true,
 		Validators: []validator.String{validate.PositiveDuration()},
@@ -146,16 +154,19 @@ func gracePeriod() schema.StringAttribute {
 	}
 }
 
-func graceOf(attribute types.String) time.Duration {
+// parseGracePeriod returns the value of the attribute grace_period.
+func parseGracePeriod(attribute types.String) time.Duration {
 	grace, _ := time.ParseDuration(attribute.ValueString()) // validated; zero if it is not set
 	return grace
 }
 
-// engineOfData returns the engine with which a data source reads a cluster. After an error, it
+// engineForDataSource returns the engine with which a data source reads a cluster. After an error, it
 // returns nil.
-func engineOfData(ctx context.Context, data *providerData, cluster string, diags *diag.Diagnostics) *engine.Engine {
+func engineForDataSource(
+	ctx context.Context, data *providerData, cluster string, diags *diag.Diagnostics,
+) *engine.Engine {
 	if !data.isClusterKnown(cluster) {
-		data.addUnknown(diags, cluster, "The data source cannot be read")
+		data.addUnknownClusterError(diags, cluster, "The data source cannot be read")
 		return nil
 	}
 	e, err := data.engineOf(ctx, cluster)

@@ -47,12 +47,14 @@ type privateStore interface {
 	privateWriter
 }
 
+// readComponentPrivate returns the engine's private state of a component. It is empty for a first create.
 func readComponentPrivate(ctx context.Context, private privateReader, diags *diag.Diagnostics) record.Private {
 	var stored record.Private
 	readPrivate(ctx, private, privateKey, &stored, diags)
 	return stored
 }
 
+// readPlannedCreate returns the identity of the component whose create follows a deletion, or nil if none is planned.
 func readPlannedCreate(ctx context.Context, private privateReader, diags *diag.Diagnostics) *component.Identity {
 	var planned component.Identity
 	if !readPrivate(ctx, private, plannedCreateKey, &planned, diags) {
@@ -61,18 +63,24 @@ func readPlannedCreate(ctx context.Context, private privateReader, diags *diag.D
 	return &planned
 }
 
+// wasRefreshed reports whether a refresh has read the component since its last apply. Only the presence of
+// the key counts.
 func wasRefreshed(ctx context.Context, private privateReader, diags *diag.Diagnostics) bool {
 	return readPrivate(ctx, private, refreshedKey, new(bool), diags)
 }
 
+// readPrivate decodes the JSON under a key of private state. It returns false if the key is absent, and after an error.
 func readPrivate(ctx context.Context, private privateReader, key string, into any, diags *diag.Diagnostics) bool {
 	text, problems := private.GetKey(ctx, key)
 	diags.Append(problems...)
 	if len(text) == 0 {
 		return false
 	}
+
 	err := json.Unmarshal(text, into)
 	if _, newer := errors.AsType[*record.NewerError](err); newer {
+		// A later version of the provider has written this state. It is not damaged, so the advice below
+		// is wrong for it.
 		diags.AddError("The state needs a newer provider", "The private state of this resource "+err.Error()+".")
 		return false
 	}
@@ -84,6 +92,7 @@ func readPrivate(ctx context.Context, private privateReader, key string, into an
 	return true
 }
 
+// writePrivate stores a value as JSON under a key of private state.
 func writePrivate(ctx context.Context, private privateWriter, key string, value any, diags *diag.Diagnostics) {
 	text, err := json.Marshal(value)
 	if err != nil {
@@ -93,7 +102,8 @@ func writePrivate(ctx context.Context, private privateWriter, key string, value 
 	diags.Append(private.SetKey(ctx, key, text)...)
 }
 
-// forgetPlan removes what a plan has stored for its apply. A later deletion would believe it.
+// forgetPlan removes what a refresh and a plan have stored for their apply. Private state outlives the run, so a
+// later deletion would otherwise believe, for example, that a create follows it.
 func forgetPlan(ctx context.Context, private privateWriter, diags *diag.Diagnostics) {
 	for _, key := range []string{plannedCreateKey, replacementKey, deletionKey, refreshedKey} {
 		diags.Append(private.SetKey(ctx, key, nil)...)
@@ -112,6 +122,8 @@ func upgradePrivate(stored []byte) []byte {
 	if err != nil || json.Unmarshal(text, &entries) != nil {
 		return stored
 	}
+
+	// The old format has each value as JSON. The framework has it as bytes, which JSON encodes in base64.
 	values := make(map[string][]byte, len(entries))
 	for key, value := range entries {
 		values[key] = value

@@ -29,6 +29,7 @@ var (
 	_ provider.ProviderWithEphemeralResources = (*componentProvider)(nil)
 )
 
+// componentProvider is the provider, as the plugin framework sees it.
 type componentProvider struct {
 	version  string
 	shutdown *Shutdown
@@ -53,42 +54,53 @@ func (p *componentProvider) Schema(_ context.Context, _ provider.SchemaRequest, 
 
 // ValidateConfig reports invalid options of the configuration. Problems of environment variables
 // and files are reported when the cluster is needed.
-func (p *componentProvider) ValidateConfig(ctx context.Context, req provider.ValidateConfigRequest, resp *provider.ValidateConfigResponse) {
+func (p *componentProvider) ValidateConfig(
+	ctx context.Context, req provider.ValidateConfigRequest, resp *provider.ValidateConfigResponse,
+) {
 	resp.Diagnostics.Append(config.Validate(ctx, req.Config, os.Getenv)...)
 }
 
 // Configure reads the settings. It does not connect to a cluster, and accepts unknown options.
 // Resources decide what they can do without them.
-func (p *componentProvider) Configure(ctx context.Context, req provider.ConfigureRequest, resp *provider.ConfigureResponse) {
-	have, diags := config.Read(ctx, req.Config, os.Getenv)
+func (p *componentProvider) Configure(
+	ctx context.Context, req provider.ConfigureRequest, resp *provider.ConfigureResponse,
+) {
+	settings, diags := config.Read(ctx, req.Config, os.Getenv)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	have.Version = p.version
-	if req.ClientCapabilities.DeferralAllowed && !have.IsKnown() {
-		// Terraform plans all resources of this provider in a later round.
+	settings.Version = p.version
+
+	if req.ClientCapabilities.DeferralAllowed && !settings.IsKnown() {
+		// An option comes from a resource that is not applied yet, such as the cluster. This Terraform can defer, and
+		// then plans all resources of this provider in a later round.
 		resp.Deferred = &provider.Deferred{Reason: provider.DeferredReasonProviderConfigUnknown}
 	}
+
 	shared := &providerData{
-		settings:     have,
+		settings:     settings,
 		replacements: replacements.NewTracker(),
 		shutdown:     p.shutdown,
 		hints:        hint.Open(cacheDir("hints")),
 		sources:      newSourceCache(),
 		secrets:      p.secrets,
 	}
-	// If everything is destroyed, no object can move to another component.
+
+	// Objects can move from one component to another, unless everything is destroyed. The journal shares the planned
+	// moves with other processes of the provider.
 	shared.destroying = hint.IsDestroying()
 	if !shared.destroying {
 		shared.moves = moves.New()
 		shared.moves.Journal = shared.hints.Journal()
 	}
-	if !have.Quiet && console.IsAttended(os.Getenv) {
+	if !settings.Quiet && console.IsAttended(os.Getenv) {
+		// terminal_progress is on, and a person is watching, unlike in a pipeline.
 		shared.terminal = progress.NewTerminal(console.WriteLine)
 	}
 	p.shutdown.OnExit(func(context.Context) { shared.hints.Close() })
-	shared.secrets.Add(have.Secrets())
+	shared.secrets.Add(settings.Secrets())
+
 	resp.ResourceData = shared
 	resp.DataSourceData = shared
 	resp.ListResourceData = shared

@@ -52,13 +52,16 @@ type providerData struct {
 	indexes source.Indexes
 	// terminal shows what components wait for; nil if nobody would read it.
 	terminal *progress.Terminal
-	unused   unusedValues
+	// unused passes the values without effect from a plan to its apply.
+	unused unusedValues
 
+	// mu guards engines, which has the engine of each cluster by its name.
 	mu      sync.Mutex
 	engines map[string]*engine.Engine
 }
 
-// providerDataOf returns the connection that the provider has configured, or nil before that.
+// providerDataOf returns the data that the provider's Configure has shared. It returns nil before that call, as
+// during a validation.
 func providerDataOf(data any, diags *diag.Diagnostics) *providerData {
 	shared, ok := data.(*providerData)
 	if data != nil && !ok {
@@ -67,7 +70,8 @@ func providerDataOf(data any, diags *diag.Diagnostics) *providerData {
 	return shared
 }
 
-// unknownOptions returns the names of the options of a cluster that are not known yet.
+// unknownOptions returns the names of the provider's options that a cluster needs, and that are not known yet.
+// An empty name means the main cluster.
 func (c *providerData) unknownOptions(cluster string) []string {
 	if cluster == "" {
 		return c.settings.Unknown
@@ -75,6 +79,8 @@ func (c *providerData) unknownOptions(cluster string) []string {
 	block := c.settings.Clusters[cluster]
 	unknown := slices.Clone(block.Unknown)
 	for _, option := range c.settings.Unknown {
+		// The general options apply to every cluster. Those of the main cluster's kubernetes block only matter if
+		// the kubeconfig of this cluster is in a Secret there.
 		if block.Secret != nil || !strings.HasPrefix(option, config.MainOptions) {
 			unknown = append(unknown, option)
 		}
@@ -89,7 +95,7 @@ func (c *providerData) isClusterKnown(cluster string) bool {
 
 // skipsUnreachable reports whether an error means that a cluster does not answer, and on_unreachable allows to
 // keep its components as they are in state. The server of a source can fail with the same network
-// error, but only the cluster aborts an operation.
+// error, but only the cluster causes a [fault.AbortedError].
 func (c *providerData) skipsUnreachable(err error) bool {
 	aborted, ok := errors.AsType[*fault.AbortedError](err)
 	return ok && c.settings.OnUnreachable != config.UnreachableIsError && cluster.IsUnreachable(aborted)
@@ -109,13 +115,17 @@ func (c *providerData) engineOf(ctx context.Context, cluster string) (*engine.En
 			return nil, c.noSuchCluster(cluster)
 		}
 	}
-	if e := c.made(cluster); e != nil {
+	if e := c.cachedEngine(cluster); e != nil {
 		return e, nil
 	}
+
+	// This runs without the lock, because it may read a Secret, and calls engineOf for the main cluster.
 	e, err := c.newEngine(ctx, cluster)
 	if err != nil {
 		return nil, err
 	}
+
+	// Another request may have created an engine in the meantime. The first one stays, so that all share it.
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.engines == nil {
@@ -127,12 +137,15 @@ func (c *providerData) engineOf(ctx context.Context, cluster string) (*engine.En
 	return c.engines[cluster], nil
 }
 
-func (c *providerData) made(cluster string) *engine.Engine {
+// cachedEngine returns the engine of a cluster, or nil if none has been created yet.
+func (c *providerData) cachedEngine(cluster string) *engine.Engine {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.engines[cluster]
 }
 
+// newEngine creates the engine of a cluster. An empty name means the main cluster. While the options of the cluster
+// are not known, the engine has no connection, and can only render.
 func (c *providerData) newEngine(ctx context.Context, cluster string) (*engine.Engine, error) {
 	options := c.options(cluster)
 	if !c.isClusterKnown(cluster) {
@@ -144,17 +157,22 @@ func (c *providerData) newEngine(ctx context.Context, cluster string) (*engine.E
 		}
 		return engine.New(c.settings.Cluster, nil, options)
 	}
+
 	block := c.settings.Clusters[cluster]
 	if block.ConfigError != nil {
 		return nil, block.ConfigError
 	}
+
 	main, err := c.engineOf(ctx, "")
 	if block.Secret == nil {
+		// The block has its own connection. Only the template function localLookup needs the main cluster, so it is
+		// no error if that cannot be used.
 		return engine.New(block.Config, main, options)
 	}
 	if err != nil {
 		return nil, err
 	}
+	// The kubeconfig is in a Secret of the main cluster.
 	return engine.FromSecret(ctx, main, *block.Secret, options)
 }
 
@@ -175,8 +193,9 @@ func (c *providerData) noSuchCluster(cluster string) error {
 		strings.Join(slices.Sorted(maps.Keys(c.settings.Clusters)), ", "), advice)
 }
 
-// addUnknown reports what is impossible because options of a cluster are known only at apply.
-func (c *providerData) addUnknown(diags *diag.Diagnostics, cluster, impossible string) {
+// addUnknownClusterError reports that options of a cluster are known only at apply. impossible begins the message,
+// as in "The component cannot be deleted".
+func (c *providerData) addUnknownClusterError(diags *diag.Diagnostics, cluster, impossible string) {
 	diags.AddError("The cluster is not known yet",
 		fmt.Sprintf("%s before these options of the provider are known: %s. "+
 			"First apply the resources that they depend on, with terraform apply -target=ADDRESS.",
@@ -214,18 +233,22 @@ func (c *providerData) options(cluster string) engine.Options {
 	}
 	options.SavedPlan = hint.IsApplyingSavedPlan()
 	if cluster != "" {
+		// The provider's own cluster_id belongs to the main cluster. A cluster block has its own.
 		options.Settings.ClusterID = c.settings.Clusters[cluster].ID
 	}
 	return options
 }
 
-// addConfigErrors reports why a cluster cannot be used. otherWays are further paragraphs for one that is not configured.
+// addConfigErrors reports why a cluster cannot be used. It reports nothing if err is nil. otherWays are further
+// paragraphs for the error that no cluster is configured.
 func addConfigErrors(diags *diag.Diagnostics, err error, otherWays ...string) {
 	for _, problem := range object.Problems(err) {
 		var ofCluster *fault.ComponentError
 		var missing *fault.MissingInputError
 		switch {
 		case errors.As(problem, &ofCluster), errors.As(problem, &missing):
+			// These have their own titles. For example, no cluster block has the name, or the Secret with the
+			// kubeconfig is missing.
 			addProblem(diags, problem)
 		case errors.Is(problem, cluster.ErrNotConfigured):
 			const advice = "Set config_path, config_paths, config_raw, in_cluster or host in the provider's kubernetes block, " +
@@ -238,7 +261,7 @@ func addConfigErrors(diags *diag.Diagnostics, err error, otherWays ...string) {
 	}
 }
 
-// newSourceCache returns a cache for sources in a folder of [cacheDir].
+// newSourceCache returns a cache for sources in a folder of [cacheDir], or nil if the user has no cache folder.
 func newSourceCache() *source.Cache {
 	dir := cacheDir("sources")
 	if dir == "" {

@@ -39,7 +39,9 @@ type renderedModel struct {
 }
 
 // Metadata names the data source.
-func (d *renderDataSource) Metadata(_ context.Context, _ datasource.MetadataRequest, resp *datasource.MetadataResponse) {
+func (d *renderDataSource) Metadata(
+	_ context.Context, _ datasource.MetadataRequest, resp *datasource.MetadataResponse,
+) {
 	resp.TypeName = "component_render"
 }
 
@@ -49,7 +51,9 @@ func (d *renderDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 }
 
 // Configure stores the data of the provider.
-func (d *renderDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
+func (d *renderDataSource) Configure(
+	_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse,
+) {
 	d.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
@@ -67,7 +71,9 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	component, unknown := componentOf(model.renderModel).component(ctx, types.DynamicNull(), &resp.Diagnostics)
+
+	// The data source has no write-only values.
+	component, unknown := resourceModelOf(model.renderModel).component(ctx, types.DynamicNull(), &resp.Diagnostics)
 	unknown = append(unknown, d.data.giveAccess(&component, model.credentials(&resp.Diagnostics))...)
 	if len(unknown) > 0 {
 		resp.Diagnostics.AddError("Inputs are not known yet",
@@ -77,6 +83,7 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	e, err := d.data.renderer(ctx, component)
 	if err != nil {
 		addConfigErrors(&resp.Diagnostics, err)
@@ -87,18 +94,21 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		addError(&resp.Diagnostics, err)
 		return
 	}
+
 	model.ID = types.StringValue(component.String())
 	model.Digest = types.StringValue(rendering.Digest)
 	model.Objects = textsValue(rendering.Objects)
 	model.chartModel = chartModelOf(rendering.ChartInfo)
+	// Without notes, the attribute is an empty list. A nil slice would make it null.
 	notes, problems := types.ListValueFrom(ctx, types.StringType, append([]string{}, rendering.Notes...))
 	resp.Diagnostics.Append(problems...)
 	model.Notes = notes
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-// componentOf returns a resource with the inputs of a data source.
-func componentOf(model renderModel) componentModel {
+// resourceModelOf returns the model of a resource with the arguments of the data source, so that both share one
+// conversion for the engine.
+func resourceModelOf(model renderModel) componentModel {
 	return componentModel{
 		renderModel:            model,
 		Dependencies:           types.SetNull(types.StringType),
@@ -107,7 +117,7 @@ func componentOf(model renderModel) componentModel {
 }
 
 // renderer returns an engine that renders a component. It uses a cluster only if inputs of the
-// component are there.
+// component are there, such as a blueprint, or the Secret of values_from.
 func (c *providerData) renderer(ctx context.Context, component component.Component) (*engine.Engine, error) {
 	if engine.ReadsCluster(component) {
 		return c.engineOf(ctx, component.Cluster)

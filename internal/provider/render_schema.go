@@ -15,11 +15,13 @@ func renderSchema() schema.Schema {
 	blocks := map[string]schema.Block{}
 	for _, name := range renderInputs() {
 		if attribute, ok := component.Attributes[name]; ok {
+			// The resource declares some keys of "source" only to warn about them.
 			attributes[name] = withoutMisplacedKeys(attribute)
 		} else {
 			blocks[name] = component.Blocks[name]
 		}
 	}
+
 	maps.Copy(attributes, map[string]schema.Attribute{
 		"id": schema.StringAttribute{
 			Computed:            true,
@@ -31,7 +33,10 @@ func renderSchema() schema.Schema {
 			MarkdownDescription: "Rendered objects, as JSON. The keys have the form `Kind.group/namespace/name`. " +
 				"Secret values are masked, and large values are shortened.",
 		},
-		"digest":      schema.StringAttribute{Computed: true, MarkdownDescription: "Digest of the files that the component uses."},
+		"digest": schema.StringAttribute{
+			Computed:            true,
+			MarkdownDescription: "Digest of the files that the component uses.",
+		},
 		"app_version": schema.StringAttribute{Computed: true, MarkdownDescription: appVersionDescription},
 		"chart_notes": schema.StringAttribute{Computed: true, MarkdownDescription: chartNotesDescription},
 		"notes": schema.ListAttribute{
@@ -40,6 +45,7 @@ func renderSchema() schema.Schema {
 			MarkdownDescription: "Notes about the source, for example that a chart is deprecated.",
 		},
 	})
+
 	return schema.Schema{
 		MarkdownDescription: "Renders the objects that a `component` resource with the same inputs would apply. " +
 			"Use it in tests and policies. It needs " +

@@ -33,7 +33,7 @@ func (a *restartAction) Metadata(_ context.Context, _ action.MetadataRequest, re
 // Schema describes the action.
 func (a *restartAction) Schema(_ context.Context, _ action.SchemaRequest, resp *action.SchemaResponse) {
 	resp.Schema = actionSchema("Restarts the Deployments, StatefulSets and DaemonSets of a component, and waits until it is ready.", map[string]schema.Attribute{
-		"service_account_name": accountOfAction(),
+		"service_account_name": serviceAccountAttribute(),
 		"objects": schema.ListAttribute{
 			Optional:            true,
 			ElementType:         types.StringType,

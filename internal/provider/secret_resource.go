@@ -47,8 +47,11 @@ func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, re
 			"cluster":   cluster,
 			"namespace": namespace,
 			"name":      name,
-			"secret":    schema.StringAttribute{Required: true, MarkdownDescription: "Name of the Secret, or its ID `Secret/namespace/name`."},
-			"key":       schema.StringAttribute{Required: true, MarkdownDescription: "Key in the data of the Secret."},
+			"secret": schema.StringAttribute{
+				Required:            true,
+				MarkdownDescription: "Name of the Secret, or its ID `Secret/namespace/name`.",
+			},
+			"key": schema.StringAttribute{Required: true, MarkdownDescription: "Key in the data of the Secret."},
 			"value": schema.StringAttribute{
 				Computed:            true,
 				Sensitive:           true,
@@ -59,7 +62,9 @@ func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, re
 }
 
 // Configure stores the data of the provider.
-func (r *secretResource) Configure(_ context.Context, req ephemeral.ConfigureRequest, resp *ephemeral.ConfigureResponse) {
+func (r *secretResource) Configure(
+	_ context.Context, req ephemeral.ConfigureRequest, resp *ephemeral.ConfigureResponse,
+) {
 	r.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
@@ -70,12 +75,21 @@ func (r *secretResource) Open(ctx context.Context, req ephemeral.OpenRequest, re
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	id := component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
+
+	id := component.Identity{
+		Cluster:   m.Cluster.ValueString(),
+		Namespace: m.Namespace.ValueString(),
+		Name:      m.Name.ValueString(),
+	}
+
+	// The value stays unknown if the cluster is not known yet.
 	m.Value = types.StringUnknown()
 	e := (&connected{r.data}).engine(ctx, id.Cluster, &resp.Diagnostics)
 	if e != nil && r.data.isClusterKnown(id.Cluster) {
 		value, err := r.read(ctx, e, id, m)
 		_, absent := errors.AsType[follow.AbsentError](err)
+		// It also stays unknown if it does not exist, but this run has planned a change of the component and not
+		// applied it yet. That apply may create the value.
 		comesWithApply := absent && r.data.replacements.IsUnapplied(id.String())
 		if err == nil {
 			m.Value = types.StringValue(value)
@@ -86,8 +100,15 @@ func (r *secretResource) Open(ctx context.Context, req ephemeral.OpenRequest, re
 	resp.Diagnostics.Append(resp.Result.Set(ctx, &m)...)
 }
 
-func (r *secretResource) read(ctx context.Context, e *engine.Engine, id component.Identity, m ephemeralSecretModel) (string, error) {
-	operator, err := e.Operator(ctx, engine.Operation{Component: id, DefaultServiceAccount: r.data.settings.DefaultServiceAccount})
+// read returns the decoded value of a key in one of the component's Secrets. It acts as the service account of the
+// component's last apply, or else as the provider's default one, if there is any.
+func (r *secretResource) read(
+	ctx context.Context, e *engine.Engine, id component.Identity, m ephemeralSecretModel,
+) (string, error) {
+	operator, err := e.Operator(ctx, engine.Operation{
+		Component:             id,
+		DefaultServiceAccount: r.data.settings.DefaultServiceAccount,
+	})
 	if err != nil {
 		return "", err
 	}

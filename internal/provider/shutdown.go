@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// endingTime is the time that Terraform gives a provider to stop, minus the time that the provider
+// shutdownTimeout is the time that Terraform gives a provider to stop, minus the time that the provider
 // needs to exit.
-const endingTime = 1500 * time.Millisecond
+const shutdownTimeout = 1500 * time.Millisecond
 
 // Shutdown contains the last steps of a provider, after Terraform has received all its answers.
 type Shutdown struct {
@@ -19,16 +19,16 @@ type Shutdown struct {
 	steps []func(context.Context)
 }
 
-// OnExit adds a step.
+// OnExit adds a step. The step must return when its context ends.
 func (e *Shutdown) OnExit(step func(context.Context)) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.steps = append(e.steps, step)
 }
 
-// Run runs all steps at the same time.
+// Run runs all steps at the same time, and waits for them. Their context ends after [shutdownTimeout].
 func (e *Shutdown) Run(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, endingTime)
+	ctx, cancel := context.WithTimeout(ctx, shutdownTimeout)
 	defer cancel()
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -47,7 +47,9 @@ func objectStatusTypes() map[string]attr.Type {
 }
 
 // Metadata names the data source.
-func (d *statusDataSource) Metadata(_ context.Context, _ datasource.MetadataRequest, resp *datasource.MetadataResponse) {
+func (d *statusDataSource) Metadata(
+	_ context.Context, _ datasource.MetadataRequest, resp *datasource.MetadataResponse,
+) {
 	resp.TypeName = "component_status"
 }
 
@@ -64,17 +66,20 @@ func (d *statusDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 			"cluster":      cluster,
 			"namespace":    namespace,
 			"name":         name,
-			"grace_period": gracePeriod(),
+			"grace_period": gracePeriodAttribute(),
 
 			"id": computed("Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`."),
 			"exists": schema.BoolAttribute{Computed: true,
 				MarkdownDescription: "Whether the component exists. If it does not exist, `ready` is " +
 					"`false`, and all other attributes are null."},
-			"health":   computed("State of the component in one word: " + healthWords() + ". See " + healthLink + "."),
-			"status":   computed("Result of the last apply, such as `Ready` or `Error`."),
-			"reason":   computed("Reason for the status, such as `ApplyFailed`."),
-			"revision": schema.Int64Attribute{Computed: true, MarkdownDescription: "Revision of the rendered objects, as in the resource."},
-			"updated":  computed("Time of the last write to the component's record, in RFC 3339."),
+			"health": computed("State of the component in one word: " + healthWords() + ". See " + healthLink + "."),
+			"status": computed("Result of the last apply, such as `Ready` or `Error`."),
+			"reason": computed("Reason for the status, such as `ApplyFailed`."),
+			"revision": schema.Int64Attribute{
+				Computed:            true,
+				MarkdownDescription: "Revision of the rendered objects, as in the resource.",
+			},
+			"updated": computed("Time of the last write to the component's record, in RFC 3339."),
 			"ready": schema.BoolAttribute{
 				Computed: true,
 				MarkdownDescription: "Whether the last apply was successful and all objects are ready now. " +
@@ -102,7 +107,9 @@ func (d *statusDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 }
 
 // Configure stores the data of the provider.
-func (d *statusDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
+func (d *statusDataSource) Configure(
+	_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse,
+) {
 	d.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
@@ -113,22 +120,28 @@ func (d *statusDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	id := component.Identity{Cluster: model.Cluster.ValueString(), Namespace: model.Namespace.ValueString(), Name: model.Name.ValueString()}
-	e := engineOfData(ctx, d.data, id.Cluster, &resp.Diagnostics)
+
+	id := component.Identity{
+		Cluster:   model.Cluster.ValueString(),
+		Namespace: model.Namespace.ValueString(),
+		Name:      model.Name.ValueString(),
+	}
+	e := engineForDataSource(ctx, d.data, id.Cluster, &resp.Diagnostics)
 	if e == nil {
 		return
 	}
-	report, err := e.Report(ctx, id, graceOf(model.GracePeriod))
+	report, err := e.Report(ctx, id, parseGracePeriod(model.GracePeriod))
 	if err != nil {
 		addError(&resp.Diagnostics, err)
 		return
 	}
+
 	model.ID = types.StringValue(id.String())
 	model.setReport(report)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-// setReport sets the attributes from a report.
+// setReport sets the attributes from a report. If the component does not exist, all but "exists" and "ready" are null.
 func (m *statusModel) setReport(report *health.Report) {
 	element := types.ObjectType{AttrTypes: objectStatusTypes()}
 	m.Exists = types.BoolValue(report.Exists)
@@ -138,16 +151,20 @@ func (m *statusModel) setReport(report *health.Report) {
 	if !report.Exists {
 		return
 	}
+
 	m.Health = types.StringValue(string(report.Health))
 	m.Status = types.StringValue(report.Status)
 	m.Reason = types.StringValue(report.Reason)
 	m.Revision = types.Int64Value(report.Revision)
 	m.Updated = types.StringValue(report.Updated.UTC().Format(time.RFC3339))
+
 	objects := map[string]attr.Value{}
 	unready := map[string]attr.Value{}
 	for _, about := range report.Objects {
 		objects[about.Key] = types.ObjectValueMust(element.AttrTypes, map[string]attr.Value{
-			"phase": types.StringValue(about.Phase), "state": types.StringValue(about.State), "message": types.StringValue(about.Message),
+			"phase":   types.StringValue(about.Phase),
+			"state":   types.StringValue(about.State),
+			"message": types.StringValue(about.Message),
 		})
 		if !about.Health.Good() {
 			unready[about.Key] = types.StringValue(about.State + ": " + about.Message)

@@ -30,7 +30,7 @@ func (a *testAction) Metadata(_ context.Context, _ action.MetadataRequest, resp 
 // Schema describes the action.
 func (a *testAction) Schema(_ context.Context, _ action.SchemaRequest, resp *action.SchemaResponse) {
 	resp.Schema = actionSchema("Runs the test hooks of a component's chart, like `helm test`, and prints their logs.", map[string]schema.Attribute{
-		"service_account_name": accountOfAction(),
+		"service_account_name": serviceAccountAttribute(),
 	})
 }
 

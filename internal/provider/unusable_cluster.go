@@ -16,31 +16,43 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-// engineForCreate returns an engine without a cluster, and a warning about what is planned with it, if err says that
-// the cluster cannot be used yet. err is that of [providerData.engineOf] or of a plan. The engine is nil for other errors.
+// engineForCreate decides whether a create is planned without its cluster. If so, it returns an engine without a
+// connection, and a warning. Otherwise, the engine is nil. err is the result of connecting to the cluster, or of the
+// plan with it. what names the resource, as in "component shop/web".
 //
 // A create has nothing to lose. If it cannot use its cluster, the run may still create the cluster, write its
-// kubeconfig or grant the access. So the create is planned without the cluster, and its apply fails if the reason remains.
-func (c *providerData) engineForCreate(ctx context.Context, name, what string, err error) (*engine.Engine, []fault.Warning) {
-	if err == nil && c.isClusterKnown(name) {
-		c.hints.Reach(c.addressOf(name) + what)
+// kubeconfig or grant the access. So the create is planned without the cluster, and its apply fails if the reason
+// remains.
+func (c *providerData) engineForCreate(
+	ctx context.Context, clusterName, what string, err error,
+) (*engine.Engine, []fault.Warning) {
+	if err == nil && c.isClusterKnown(clusterName) {
+		// Terraform repeats this plan in another process. A hint, which is a file in the user's cache, tells that
+		// process that the cluster was usable.
+		c.hints.Reach(c.clusterKey(clusterName) + what)
 	}
-	// A plan that Terraform repeats must not have fewer known values, and its apply would fail anyway.
-	if err == nil || hint.IsApplyingSavedPlan() || c.hasPlannedCreate(name, what) {
+	// A plan that Terraform repeats keeps its error. It must not have fewer known values than the approved one, and
+	// its apply would fail anyway.
+	if err == nil || hint.IsApplyingSavedPlan() || c.hasPlannedCreate(clusterName, what) {
 		return nil, nil
 	}
-	_, connectErr := c.engineOf(ctx, name)
+
+	// Each problem must be one that the run may solve. Either the cluster does not answer or admit the user, or
+	// the connection has failed because of a file, such as a kubeconfig that does not exist yet.
+	_, connectErr := c.engineOf(ctx, clusterName)
 	var lines []string
 	for _, problem := range object.Problems(err) {
-		runMaySolve := session.IsUnusable(problem) || (connectErr != nil && c.isOfKubeconfig(name, problem))
+		runMaySolve := session.IsUnusable(problem) || (connectErr != nil && c.isKubeconfigProblem(clusterName, problem))
 		if !runMaySolve {
 			return nil, nil
 		}
+		// A plan never changes anything, so the warning omits that sentence of the error.
 		for line := range strings.SplitSeq(wording.Sentence(problem.Error()), "\n") {
 			lines = append(lines, " "+strings.TrimPrefix(line, "Nothing was changed. "))
 		}
 	}
-	return engine.Offline(c.options(name)), []fault.Warning{{
+
+	return engine.Offline(c.options(clusterName)), []fault.Warning{{
 		Title: fmt.Sprintf("The cluster of %s cannot be used yet", what),
 		Lines: append(lines, " This plan does not use the cluster. If another resource of the run solves the problem, add it to depends_on. "+
 			"Otherwise, the apply fails."),
@@ -48,14 +60,15 @@ func (c *providerData) engineForCreate(ctx context.Context, name, what string, e
 }
 
 // hasPlannedCreate reports whether a hint shows that this run has planned a create with its cluster before.
-func (c *providerData) hasPlannedCreate(name, what string) bool {
-	return c.hints.WasReached(c.addressOf(name) + what)
+func (c *providerData) hasPlannedCreate(clusterName, what string) bool {
+	return c.hints.WasReached(c.clusterKey(clusterName) + what)
 }
 
-// addressOf tells a cluster from those of other provider configurations, which can have components of the same name.
-func (c *providerData) addressOf(name string) string {
-	block := c.settings.Clusters[name]
-	parts := []any{name, block.Secret}
+// clusterKey returns a text that identifies a cluster in hints. Its name is not enough, because other provider
+// configurations can use the same names for clusters and components. So the text includes the connection options.
+func (c *providerData) clusterKey(clusterName string) string {
+	block := c.settings.Clusters[clusterName]
+	parts := []any{clusterName, block.Secret}
 	for _, to := range []cluster.Config{c.settings.Cluster, block.Config} {
 		parts = append(parts, to.Host, to.ConfigPaths, to.ConfigRaw, to.Context, to.ContextCluster)
 	}
@@ -63,11 +76,12 @@ func (c *providerData) addressOf(name string) string {
 	return string(address)
 }
 
-// isOfKubeconfig reports whether a problem of the connection to a cluster is in files, and not in the configuration.
-func (c *providerData) isOfKubeconfig(name string, problem error) bool {
+// isKubeconfigProblem reports whether a problem of the connection to a cluster is in the files that its options name.
+// That is so if the problem concerns an option, although the options themselves were read without an error.
+func (c *providerData) isKubeconfigProblem(clusterName string, problem error) bool {
 	invalid := c.settings.ConfigError
-	if name != "" {
-		invalid = c.settings.Clusters[name].ConfigError
+	if clusterName != "" {
+		invalid = c.settings.Clusters[clusterName].ConfigError
 	}
 	_, ofOption := errors.AsType[*cluster.OptionError](problem)
 	return ofOption && invalid == nil

@@ -53,7 +53,11 @@ func clustersSchema() schema.ListNestedBlock {
 			"so you can use `for_each` over clusters with one provider. Environment variables do not apply to this block.",
 		NestedObject: schema.NestedBlockObject{
 			Attributes: attributes,
-			Blocks:     map[string]schema.Block{"exec": execSchema(), "eks": eksSchema(), "kube_config_secret": kubeconfigSecretSchema()},
+			Blocks: map[string]schema.Block{
+				"exec":               execSchema(),
+				"eks":                eksSchema(),
+				"kube_config_secret": kubeconfigSecretSchema(),
+			},
 		},
 	}
 }
@@ -174,7 +178,8 @@ func checkClusters(ctx context.Context, m providerModel, diags *diag.Diagnostics
 	for i, block := range m.clusters() {
 		at := path.Root("cluster").AtListIndex(i)
 		have := block.settings(ctx)
-		if name := block.name(); name != "" && seen[name] {
+		name := block.name()
+		if name != "" && seen[name] {
 			diags.AddAttributeError(at.AtName("name"), "Several clusters have the same name",
 				fmt.Sprintf("Another cluster block also has the name %q. Change one of the names.", name))
 		} else {
@@ -188,11 +193,11 @@ func checkClusters(ctx context.Context, m providerModel, diags *diag.Diagnostics
 			if !errors.As(problem, &option) {
 				continue
 			}
-			name := "name"
+			optionName := "name"
 			if k := slices.IndexFunc(option.Options, block.isSet); k >= 0 {
-				name = option.Options[k]
+				optionName = option.Options[k]
 			}
-			diags.AddAttributeError(optionPath(at, name), InvalidConnection, wording.Sentence(option.Text))
+			diags.AddAttributeError(optionPath(at, optionName), InvalidConnection, wording.Sentence(option.Text))
 		}
 	}
 }

@@ -236,7 +236,8 @@ func (m providerModel) settings(ctx context.Context, getenv func(string) string)
 		have.MaxConcurrentRequests = int(n.ValueInt64())
 	}
 	if keys := values.ObjectAs[keysModel](m.Decryption); keys != nil {
-		have.AgeKeys, have.PGPKeys = values.StringsOr(keys.AgeKeys, nil), values.StringsOr(keys.PGPKeys, nil)
+		have.AgeKeys = values.StringsOr(keys.AgeKeys, nil)
+		have.PGPKeys = values.StringsOr(keys.PGPKeys, nil)
 	}
 	if m.PlanDetails.IsUnknown() {
 		have.PlanDetails = ""

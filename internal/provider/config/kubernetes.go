@@ -254,7 +254,8 @@ func (b kubernetesBlock) config(getenv func(string) string) (cluster.Config, err
 		config.Origins[option.name] = variable(option.env)
 	}
 	errs = append(errs, b.insecure(&config, environment, getenv))
-	config.Exec, config.EKS = b.exec(), b.eks()
+	config.Exec = b.exec()
+	config.EKS = b.eks()
 	config.Fallback = fallback.Connection
 	return config, errors.Join(errs...)
 }
@@ -343,8 +344,10 @@ func (b kubernetesBlock) emptyOptions() error {
 // The providers of clouds return empty strings for the kinds of credentials that a cluster does not use.
 func (b kubernetesBlock) needsNo(name string) bool {
 	has := func(name string) bool { return b.isSet(name) && !isEmpty(b.option(name)) }
-	return slices.Contains([]string{"token", "username", "password", "client_certificate", "client_key"}, name) && b.text(name) == "" &&
-		has("host") && slices.ContainsFunc([]string{"exec", "eks", "token", "username", "client_certificate"}, has)
+	credentials := []string{"token", "username", "password", "client_certificate", "client_key"}
+	isEmptyCredential := slices.Contains(credentials, name) && b.text(name) == ""
+	logins := []string{"exec", "eks", "token", "username", "client_certificate"}
+	return isEmptyCredential && has("host") && slices.ContainsFunc(logins, has)
 }
 
 // isEmpty reports whether a value is an empty text, an empty list, or a list with an empty text.

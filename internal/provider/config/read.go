@@ -36,8 +36,10 @@ func Validate(ctx context.Context, block tfsdk.Config, getenv func(string) strin
 		return diags
 	}
 	checkClusters(ctx, model, &diags)
-	if have := model.settings(ctx, getenv); len(have.Unknown) == 0 {
-		addOptionErrors(&diags, kubernetesBlock{model.Kubernetes}, errors.Join(have.ConfigError, have.Cluster.Check()))
+	have := model.settings(ctx, getenv)
+	if len(have.Unknown) == 0 {
+		problems := errors.Join(have.ConfigError, have.Cluster.Check())
+		addOptionErrors(&diags, kubernetesBlock{model.Kubernetes}, problems)
 	}
 	return diags
 }
@@ -50,8 +52,9 @@ func addOptionErrors(diags *diag.Diagnostics, block kubernetesBlock, err error) 
 		if !errors.As(problem, &option) {
 			continue
 		}
-		if at := slices.IndexFunc(option.Options, block.isSet); at >= 0 {
-			diags.AddAttributeError(optionPath(path.Root("kubernetes"), option.Options[at]), InvalidConnection, wording.Sentence(option.Text))
+		if firstSet := slices.IndexFunc(option.Options, block.isSet); firstSet >= 0 {
+			at := optionPath(path.Root("kubernetes"), option.Options[firstSet])
+			diags.AddAttributeError(at, InvalidConnection, wording.Sentence(option.Text))
 		}
 	}
 }

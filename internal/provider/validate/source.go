@@ -37,13 +37,15 @@ func SignedChart() validator.Object {
 		verify, _ := attributes["verify"].(types.Object)
 		repository, _ := attributes["repository"].(types.String)
 		key := verify.Attributes()["cosign_key"]
-		hasIndex := strings.HasPrefix(repository.ValueString(), "http") || source.IsBucketURL(repository.ValueString())
+		hasCosignKey := key != nil && !key.IsNull()
+		url := repository.ValueString()
+		isHelmRepository := strings.HasPrefix(url, "http") || source.IsBucketURL(url)
 		switch {
 		case verify.IsNull():
 		case isSet(attributes["path"]):
 			diags.AddAttributeError(at.AtName("verify"), "A local chart cannot be verified",
 				"verify requires a chart in a repository. Remove verify, or set repository and name instead of path.")
-		case key != nil && !key.IsNull() && hasIndex:
+		case hasCosignKey && isHelmRepository:
 			diags.AddAttributeError(at.AtName("verify"), "cosign_key requires an OCI registry",
 				"This chart is in a Helm repository, which has no cosign signatures. To verify its provenance file, set keyring instead.")
 		}
@@ -113,7 +115,8 @@ func OneChart() validator.Object {
 		attributes := value.Attributes()
 		local := attributes["path"]
 		name := attributes["name"]
-		set := slices.DeleteFunc([]string{"repository", "name", "version"}, func(name string) bool { return !isSet(attributes[name]) })
+		isUnset := func(name string) bool { return !isSet(attributes[name]) }
+		set := slices.DeleteFunc([]string{"repository", "name", "version"}, isUnset)
 		const rule = "For a local chart, set path. For a chart in a repository, set repository and name."
 		switch {
 		case isSet(local) && len(set) > 0:

@@ -110,7 +110,9 @@ func ComponentName() validator.String {
 	const rule = `"namespace/name" of a component`
 	return Text("The value is the "+rule+".", func(text string) error {
 		namespace, name, ok := strings.Cut(text, "/")
-		if !ok || len(namespace) > 63 || !dnsLabels.MatchString(namespace) || len(name) > MaxNameLength || !dnsSubdomains.MatchString(name) {
+		validNamespace := len(namespace) <= 63 && dnsLabels.MatchString(namespace)
+		validName := len(name) <= MaxNameLength && dnsSubdomains.MatchString(name)
+		if !ok || !validNamespace || !validName {
 			return fmt.Errorf("%q is not the %s", text, rule)
 		}
 		return nil

@@ -81,7 +81,8 @@ func ObjectAs[T any](object types.Object) *T {
 	fields := reflect.ValueOf(&model).Elem()
 	children := object.Attributes()
 	for i := range fields.NumField() {
-		fields.Field(i).Set(reflect.ValueOf(children[fields.Type().Field(i).Tag.Get("tfsdk")]))
+		name := fields.Type().Field(i).Tag.Get("tfsdk")
+		fields.Field(i).Set(reflect.ValueOf(children[name]))
 	}
 	return &model
 }

@@ -39,7 +39,12 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 	if len(items) == 0 {
 		return record.Private{}, noSuchComponent(ctx, e.access, id)
 	}
-	private := record.Private{Instance: string(uuid.NewUUID()), ClusterID: here.ClusterID, Owner: here.Owner.ID, Lost: true}
+	private := record.Private{
+		Instance:  string(uuid.NewUUID()),
+		ClusterID: here.ClusterID,
+		Owner:     here.Owner.ID,
+		Lost:      true,
+	}
 	rec := &record.Record{Inventory: items}
 	private.Inventory = record.PrivateOf(rec, here.ClusterID).Inventory
 	return private, nil
@@ -63,7 +68,9 @@ func (e *Engine) Components(ctx context.Context, namespace string) ([]component.
 // namespace and name. If a killed apply has begun or finished the takeover, it imports the component.
 // If Flux stores the release apart from its objects, either namespace finds it.
 // byTerraform reports whether a helm_release has installed or upgraded the release.
-func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (private record.Private, byTerraform bool, err error) {
+func (e *Engine) ImportRelease(
+	ctx context.Context, id component.Identity,
+) (private record.Private, byTerraform bool, err error) {
 	here, err := record.Find(ctx, e.access, id)
 	if err != nil {
 		return record.Private{}, false, err
@@ -109,7 +116,8 @@ func findStoredElsewhere(ctx context.Context, s *session.Access, id component.Id
 	}
 	var ids []string
 	for _, found := range all {
-		ids = append(ids, "helm:"+component.Identity{Cluster: id.Cluster, Namespace: found.Storage, Name: id.Name}.String())
+		choice := component.Identity{Cluster: id.Cluster, Namespace: found.Storage, Name: id.Name}
+		ids = append(ids, "helm:"+choice.String())
 	}
 	return nil, fault.ComponentErrorf("Several Helm releases have this name",
 		"Flux stores a release %s in several namespaces. To choose one, use one of these IDs:\n  %s", id, strings.Join(ids, "\n  "))
@@ -127,11 +135,13 @@ func nothingToImport(ctx context.Context, s *session.Access, id component.Identi
 	var names []string
 	headers, err := record.Headers(ctx, s.ProviderCluster(), id.Namespace)
 	for _, header := range headers {
-		names = append(names, component.Identity{Cluster: id.Cluster, Namespace: header.Namespace, Name: header.Name}.String())
+		choice := component.Identity{Cluster: id.Cluster, Namespace: header.Namespace, Name: header.Name}
+		names = append(names, choice.String())
 	}
 	releases, releasesErr := release.Names(ctx, s.ProviderCluster(), id.Namespace)
 	for _, name := range releases {
-		names = append(names, "helm:"+component.Identity{Cluster: id.Cluster, Namespace: id.Namespace, Name: name}.String())
+		choice := component.Identity{Cluster: id.Cluster, Namespace: id.Namespace, Name: name}
+		names = append(names, "helm:"+choice.String())
 	}
 	switch {
 	case err != nil || releasesErr != nil:

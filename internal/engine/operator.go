@@ -32,7 +32,8 @@ func (e *Engine) Operator(ctx context.Context, op Operation) (operate.Operator, 
 		return operate.Operator{}, err
 	}
 	access := actor.access
-	if known, _ := e.peers.Applied.Load(op.Component.Key()); !known && !op.ShowLogs {
+	appliedInThisRun, _ := e.peers.Applied.Load(op.Component.Key())
+	if !appliedInThisRun && !op.ShowLogs {
 		access = access.With(func(options *session.Options) { options.Logs = session.LogsIfMaskable })
 	}
 	return operate.Operator{Access: follow.AccessFor(access, rec), Record: rec}, nil

@@ -75,7 +75,9 @@ func (e *Engine) possibleMove(ctx context.Context, id component.Identity, prior 
 // By default, it does not change state. If allow_cluster_change is set, the new state has no
 // objects. It returns nil if the record was copied from the previous cluster, because this cluster
 // then has the component, too.
-func refreshElsewhere(s *session.Access, id component.Identity, prior record.Prior, rec *record.Record, clusterID string) *Refreshed {
+func refreshElsewhere(
+	s *session.Access, id component.Identity, prior record.Prior, rec *record.Record, clusterID string,
+) *Refreshed {
 	former := prior.Private.ClusterID
 	if !s.Options.AllowClusterChange {
 		return &Refreshed{
@@ -91,11 +93,14 @@ func refreshElsewhere(s *session.Access, id component.Identity, prior record.Pri
 	if rec != nil && rec.Instance == prior.Private.Instance {
 		return nil
 	}
+	objects := phrase.Counted(len(prior.Objects), "object", "objects")
 	move := fault.Warning{
 		Title: fmt.Sprintf("Component %s will move to a different cluster", id),
-		Lines: []string{fmt.Sprintf(" It was in the cluster with ID %s, but the provider now points to the cluster with ID %s "+
-			"(allow_cluster_change).", former, clusterID),
-			fmt.Sprintf(" Its %s in the previous cluster will remain there unmanaged.", phrase.Counted(len(prior.Objects), "object", "objects"))},
+		Lines: []string{
+			fmt.Sprintf(" It was in the cluster with ID %s, but the provider now points to the cluster with ID %s "+
+				"(allow_cluster_change).", former, clusterID),
+			fmt.Sprintf(" Its %s in the previous cluster will remain there unmanaged.", objects),
+		},
 	}
 	if refresh.HasPVCs(prior.Items()) {
 		move = refresh.RestoreFirst(move)

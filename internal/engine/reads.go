@@ -29,10 +29,11 @@ func (r *recentReads) keep(ctx context.Context, id component.Identity) (_ contex
 // reuse returns a context for a step that reads a component again. It uses the answers that the
 // step before has got. ok is false if there are none, or if they are too old.
 func (r *recentReads) reuse(ctx context.Context, id component.Identity) (_ context.Context, ok bool) {
-	if reads, ok := r.byComponent.LoadAndDelete(id); ok {
-		return reads.(*cluster.Reads).Use(ctx), true
+	reads, ok := r.byComponent.LoadAndDelete(id)
+	if !ok {
+		return ctx, false
 	}
-	return ctx, false
+	return reads.(*cluster.Reads).Use(ctx), true
 }
 
 // forget makes the next step read a component anew, because this one has changed it.

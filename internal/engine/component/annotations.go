@@ -38,12 +38,15 @@ func PoliciesOf(obj *unstructured.Unstructured, prefix string, defaults Defaults
 	p.PurgeOrder = r.order("purge-order")
 	p.DependsOn = r.dependsOn()
 	p.StatusHints = r.hints("status-hint")
-	p.StatusHints.ReadyWhen, p.StatusHints.FailedWhen = r.condition("ready-when"), r.condition("failed-when")
+	p.StatusHints.ReadyWhen = r.condition("ready-when")
+	p.StatusHints.FailedWhen = r.condition("failed-when")
 	p.DeleteFailed, p.StatusHints.RunsOnce = hookPolicies(obj)
 	if obj.GroupVersionKind().GroupKind() == object.JobKind {
 		p.StatusHints.Suspended, _, _ = unstructured.NestedBool(obj.Object, "spec", "suspend")
 	}
-	if p.Update == UpdatePatch && (p.Reconcile != ReconcileOnObjectChange || p.PurgeOrder != nil || p.StatusHints.RunsOnce) {
+	isHook := p.StatusHints.RunsOnce
+	hasOwnLifecycle := p.Reconcile != ReconcileOnObjectChange || p.PurgeOrder != nil || isHook
+	if p.Update == UpdatePatch && hasOwnLifecycle {
 		r.problems = append(r.problems, fmt.Errorf("an object with %[1]s/update-policy: patch cannot be a Helm hook, "+
 			"or have %[1]s/reconcile-policy or %[1]s/purge-order. Remove one of the annotations", prefix))
 	}
@@ -227,7 +230,12 @@ func (r *annotationReader) dependsOn() []object.ID {
 	}
 	var ids []object.ID
 	for _, found := range named {
-		id := object.ID{Group: found.GroupKind.Group, Kind: found.GroupKind.Kind, Namespace: found.Namespace, Name: found.Name}
+		id := object.ID{
+			Group:     found.GroupKind.Group,
+			Kind:      found.GroupKind.Kind,
+			Namespace: found.Namespace,
+			Name:      found.Name,
+		}
 		if !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}

@@ -18,7 +18,8 @@ func BareAnnotations(annotations map[string]string, prefix string) []string {
 		if !slices.Contains(settableAnnotations, name) {
 			continue
 		}
-		if key, _ := object.Annotation(annotations, prefix, name); key == "" && isValid(prefix, name, annotations[name]) {
+		prefixedKey, _ := object.Annotation(annotations, prefix, name)
+		if prefixedKey == "" && isValid(prefix, name, annotations[name]) {
 			bare = append(bare, name)
 		}
 	}

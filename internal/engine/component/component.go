@@ -166,8 +166,9 @@ func (c Component) Digest(source string) string {
 // HasValues reports whether the component has values, even empty ones. A component made of a
 // blueprint always has, because the files of a blueprint are templates.
 func (c Component) HasValues() bool {
-	return c.Blueprint != nil || c.Values != nil || c.Sensitive != nil || c.WriteOnly != nil ||
-		len(c.ValuesFiles)+len(c.ValuesFrom)+len(c.Set)+len(c.SetSensitive) > 0
+	hasMap := c.Values != nil || c.Sensitive != nil || c.WriteOnly != nil
+	hasListEntry := len(c.ValuesFiles)+len(c.ValuesFrom)+len(c.Set)+len(c.SetSensitive) > 0
+	return c.Blueprint != nil || hasMap || hasListEntry
 }
 
 // SensitiveHash returns a keyed hash of the secret values that are in Terraform's state.

@@ -14,5 +14,8 @@ func PolicyOn(annotations map[string]string, prefix string) DeletePolicy {
 
 // Keeps reports whether a policy keeps an object. deletion means that the whole component is deleted.
 func (p DeletePolicy) Keeps(deletion bool) bool {
-	return p == DeleteOrphan || p == DeleteOrphanOnApply && !deletion || p == DeleteOrphanOnDelete && deletion
+	if deletion {
+		return p == DeleteOrphan || p == DeleteOrphanOnDelete
+	}
+	return p == DeleteOrphan || p == DeleteOrphanOnApply
 }

@@ -35,7 +35,8 @@ func (o *OwnSecrets) hidesWhole(text string) bool {
 		return false
 	}
 	lines := o.Lines[text]
-	findsEachLine := len(lines) > 0 && !slices.ContainsFunc(lines, func(line string) bool { return !o.Texts.Finds(line) })
+	isMissed := func(line string) bool { return !o.Texts.Finds(line) }
+	findsEachLine := len(lines) > 0 && !slices.ContainsFunc(lines, isMissed)
 	onlyRefreshKnows := o.Fields[text] && !findsEachLine
 	return onlyRefreshKnows || o.Blocks.Finds(text) || !o.Texts.FindsOnlyGuessedLines(text)
 }

@@ -124,7 +124,8 @@ func (m OwnerLabels) OwnerOf(live metav1.Object) LiveOwner {
 	if hash := live.GetLabels()[m.Owner()]; hash != "" {
 		return LiveOwner{Hash: hash, ID: live.GetAnnotations()[m.Owner()], Controller: controller}
 	}
-	owner := LiveOwner{Hash: live.GetLabels()[formerOwnerLabels.Owner()], ID: live.GetAnnotations()[formerOwnerLabels.Owner()], Controller: controller}
+	formerKey := formerOwnerLabels.Owner()
+	owner := LiveOwner{Hash: live.GetLabels()[formerKey], ID: live.GetAnnotations()[formerKey], Controller: controller}
 	if owner.ID != "" && !m.HasFormer(live) {
 		owner.ID = "component-operator (" + owner.ID + ")"
 	}

@@ -36,7 +36,8 @@ func (m OwnerLabels) Selectors(owner Owner) []string {
 func (m OwnerLabels) KeysOn(live metav1.Object) (labels, annotations []string) {
 	labels, annotations = m.Keys()
 	if m.HasFormer(live) {
-		return append(labels, formerOwnerLabels.Owner()), append(annotations, formerOwnerLabels.Owner(), formerOwnerLabels.Digest())
+		labels = append(labels, formerOwnerLabels.Owner())
+		annotations = append(annotations, formerOwnerLabels.Owner(), formerOwnerLabels.Digest())
 	}
 	return labels, annotations
 }

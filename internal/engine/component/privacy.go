@@ -33,7 +33,9 @@ func (c Component) Privacy(key string) diff.Privacy {
 
 // Finds reports whether a text contains a secret.
 func (h Hidden) Finds(text string) bool {
-	return h.Texts != nil && h.Texts.Finds(text) || h.HelmValues != nil && h.HelmValues.Finds(text) || h.Own.Finds(text)
+	return (h.Texts != nil && h.Texts.Finds(text)) ||
+		(h.HelmValues != nil && h.HelmValues.Finds(text)) ||
+		h.Own.Finds(text)
 }
 
 // FindsVariable reports whether a text contains one of [Hidden.Variables].

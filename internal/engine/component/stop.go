@@ -70,12 +70,16 @@ func (w *Want) Switch() (field Switch, ok bool) {
 // revision are those of the running component.
 func (w *Want) Stop(daemonSets bool) *Want {
 	field, ok := w.Switch()
-	if !ok || w.IsPatch() || w.Policies.StatusHints.RunsOnce || w.Policies.Reconcile.WritesOnce() ||
-		w.ID.GroupKind() == object.DaemonSetKind && !daemonSets {
+	isHook := w.Policies.StatusHints.RunsOnce
+	neverUpdated := w.Policies.Reconcile.WritesOnce()
+	isExemptDaemonSet := w.ID.GroupKind() == object.DaemonSetKind && !daemonSets
+	keepsRunning := w.IsPatch() || isHook || neverUpdated || isExemptDaemonSet
+	if !ok || keepsRunning {
 		return w
 	}
 	stopped := *w
-	stopped.Stopped, stopped.Object = true, w.Object.DeepCopy()
+	stopped.Stopped = true
+	stopped.Object = w.Object.DeepCopy()
 	if before, set := jsonvalue.ValueAt(w.Object.Object, field.Pointer); set {
 		stopped.Before = object.LeafText(before)
 	}
@@ -95,10 +99,11 @@ func (w *Want) Stop(daemonSets bool) *Want {
 // without returns patterns of fields that match the same fields of an object as before, but not the
 // given one.
 func without(content map[string]any, patterns []string, pointer string) []string {
+	overlaps := func(other string) bool { return contains(other, pointer) || contains(pointer, other) }
 	var rest []string
 	for _, pattern := range patterns {
 		matched := jsonvalue.Expand(content, pattern)
-		if !slices.ContainsFunc(matched, func(other string) bool { return contains(other, pointer) || contains(pointer, other) }) {
+		if !slices.ContainsFunc(matched, overlaps) {
 			rest = append(rest, pattern)
 			continue
 		}

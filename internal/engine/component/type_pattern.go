@@ -15,8 +15,10 @@ type TypePattern struct{ kind, group string }
 func ParseTypePattern(text string) (pattern TypePattern, ok bool) {
 	kind, group, _ := strings.Cut(text, ".")
 	suffix := strings.TrimPrefix(group, "*")
-	wild := strings.Contains(suffix, "*") || group != suffix && suffix != "" && !strings.HasPrefix(suffix, ".")
-	if kind == "" || wild || strings.HasSuffix(text, ".") || kind != "*" && strings.ContainsAny(kind, "*/ ") {
+	wildcardLacksDot := group != suffix && suffix != "" && !strings.HasPrefix(suffix, ".")
+	invalidGroup := strings.Contains(suffix, "*") || wildcardLacksDot || strings.HasSuffix(text, ".")
+	invalidKind := kind == "" || (kind != "*" && strings.ContainsAny(kind, "*/ "))
+	if invalidKind || invalidGroup {
 		return TypePattern{}, false
 	}
 	return TypePattern{kind: kind, group: group}, true
@@ -51,5 +53,5 @@ func (p TypePattern) Matches(gk schema.GroupKind) bool {
 // MatchesGroup reports whether the pattern can match kinds of an API group.
 func (p TypePattern) MatchesGroup(group string) bool {
 	suffix, wild := strings.CutPrefix(p.group, "*")
-	return group == p.group || wild && strings.HasSuffix(group, suffix)
+	return group == p.group || (wild && strings.HasSuffix(group, suffix))
 }

@@ -79,6 +79,7 @@ func Explained(ctx context.Context, explain func(context.Context) error) error {
 // those that only say that the context has ended.
 func InterruptedAt(ctx context.Context, problems ...error) error {
 	return Explained(ctx, func(context.Context) error {
-		return errors.Join(slices.DeleteFunc(slices.Clone(problems), func(err error) bool { return endedBy(ctx, err) })...)
+		isInterruption := func(err error) bool { return endedBy(ctx, err) }
+		return errors.Join(slices.DeleteFunc(slices.Clone(problems), isInterruption)...)
 	})
 }

@@ -22,13 +22,14 @@ type NotReadyError struct {
 
 // Title returns the headline of the message.
 func (e *NotReadyError) Title() string {
+	waited := e.Waited.Round(time.Second)
 	if e.Hooks != "" {
-		return fmt.Sprintf("The %s hooks of component %s failed after %s", e.Hooks, e.Component, e.Waited.Round(time.Second))
+		return fmt.Sprintf("The %s hooks of component %s failed after %s", e.Hooks, e.Component, waited)
 	}
 	if e.Failed {
-		return fmt.Sprintf("Component %s failed after %s", e.Component, e.Waited.Round(time.Second))
+		return fmt.Sprintf("Component %s failed after %s", e.Component, waited)
 	}
-	return fmt.Sprintf("Component %s is not ready after %s", e.Component, e.Waited.Round(time.Second))
+	return fmt.Sprintf("Component %s is not ready after %s", e.Component, waited)
 }
 
 func (e *NotReadyError) Error() string { return strings.Join(e.Lines, "\n") }

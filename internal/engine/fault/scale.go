@@ -9,5 +9,6 @@ import (
 
 // ScaleCommand returns the command that starts a workload at zero replicas.
 func ScaleCommand(id object.ID, replicas string) string {
-	return fmt.Sprintf("kubectl scale %s/%s -n %s --replicas=%s", strings.ToLower(object.ShortKind(id.GroupKind())), id.Name, id.Namespace, replicas)
+	kind := strings.ToLower(object.ShortKind(id.GroupKind()))
+	return fmt.Sprintf("kubectl scale %s/%s -n %s --replicas=%s", kind, id.Name, id.Namespace, replicas)
 }

@@ -42,20 +42,28 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 		return nil, follow.NotRecorded(rec.Identity(o.Access), "tests")
 	}
 	if len(rec.Tests) == 0 {
-		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity(o.Access)),
-			Lines: []string{" Its source has no Helm test hook."}}}, nil
+		return []fault.Warning{{
+			Title: fmt.Sprintf("Component %s has no tests", rec.Identity(o.Access)),
+			Lines: []string{" Its source has no Helm test hook."},
+		}}, nil
 	}
 	live, err := health.ReadLive(ctx, o.Access.AsProvider(), rec, rec.Owner())
 	if err != nil {
 		return nil, fault.OrInterruptedBeforeChanges(ctx, err)
 	}
 	follow.NoteSecrets(o.Access, rec, live)
-	run := &testRun{Operator: o, budget: retry.Start(o.Access, progress.Sink{}, o.Timeout), parts: health.SecretParts(rec, live)}
+	run := &testRun{
+		Operator: o,
+		budget:   retry.Start(o.Access, progress.Sink{}, o.Timeout),
+		parts:    health.SecretParts(rec, live),
+	}
 	defer func() { warnings = run.cleanUp(ctx) }()
 	for _, test := range rec.Tests {
-		if err := run.hook(ctx, test); ctx.Err() != nil {
+		err := run.hook(ctx, test)
+		if ctx.Err() != nil {
 			return nil, interrupted("The remaining tests did not run.")
-		} else if err != nil {
+		}
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -88,13 +96,20 @@ func (r *testRun) hook(ctx context.Context, test record.Hook) error {
 		obj.SetNamespace("")
 	}
 	want := &component.Want{ID: object.IDOf(obj), Object: obj, Type: served, Substituted: test.Substituted}
-	if prefix := obj.GetGenerateName(); prefix != "" && strings.HasSuffix(obj.GetName(), "*") {
+	usesGenerateName := obj.GetGenerateName() != "" && strings.HasSuffix(obj.GetName(), "*")
+	if usesGenerateName {
 		obj.SetName("")
-	} else if free, err := r.makeRoom(ctx, want); err != nil || !free {
+	} else {
+		mustCreate, err := r.makeRoom(ctx, want)
+		if err != nil || !mustCreate {
+			return err
+		}
+	}
+	if err := r.create(ctx, want); err != nil {
 		return err
 	}
-	if err := r.create(ctx, want); err != nil || !want.IsTask() {
-		return err
+	if !want.IsTask() {
+		return nil
 	}
 	r.Say(want.Key + ": running")
 	return r.await(ctx, want)
@@ -105,15 +120,19 @@ func (r *testRun) hook(ctx context.Context, test record.Hook) error {
 func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, error) {
 	s := r.Access
 	live, err := s.Get(ctx, want.Type, want.ID)
-	if err != nil || live == nil {
-		return err == nil, err
+	if err != nil {
+		return false, err
+	}
+	if live == nil {
+		return true, nil
 	}
 	owner := s.OwnerLabels().OwnerOf(live)
 	ours := owner.Hash == r.Record.Owner().Hash
 	if ours && !want.IsTask() {
 		return false, nil
 	}
-	if !hook.IsTest(live) || owner.Hash != "" && !ours {
+	hasOtherOwner := owner.Hash != "" && !ours
+	if !hook.IsTest(live) || hasOtherOwner {
 		return false, &fault.ObjectError{
 			ID:     want.ID,
 			Title:  "Test cannot run",
@@ -121,7 +140,8 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 			Advice: "Delete the object, or rename the test.",
 		}
 	}
-	if want.IsTask() && status.Of(live, status.Hints{RunsOnce: true}).State == status.InProgress && !r.hasCreated(live) {
+	isRunning := want.IsTask() && status.Of(live, status.Hints{RunsOnce: true}).State == status.InProgress
+	if isRunning && !r.hasCreated(live) {
 		return false, &fault.ObjectError{
 			ID:     want.ID,
 			Title:  "Test cannot run",
@@ -130,7 +150,8 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 		}
 	}
 	r.Say(want.ID.String() + ": replacing the object of an earlier test")
-	if err := s.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, live.GetUID()); err != nil && !cluster.IsGone(err) {
+	err = s.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, live.GetUID())
+	if err != nil && !cluster.IsGone(err) {
 		return false, r.refused(want.ID, err)
 	}
 	ctx, cancel := context.WithDeadline(ctx, r.budget.Deadline())
@@ -156,8 +177,10 @@ func (r *testRun) create(ctx context.Context, want *component.Want) error {
 	s := r.Access
 	rec := r.Record
 	// If this process is killed, Kubernetes deletes the object together with the record.
-	if store := record.OpenStore(s, rec.Namespace, rec.Name); want.ID.Namespace == rec.Namespace {
-		if found, err := store.Load(ctx); err == nil && found != nil {
+	store := record.OpenStore(s, rec.Namespace, rec.Name)
+	if want.ID.Namespace == rec.Namespace {
+		found, err := store.Load(ctx)
+		if err == nil && found != nil {
 			ref := store.Reference()
 			want.Object.SetOwnerReferences(append(want.Object.GetOwnerReferences(), metav1.OwnerReference{
 				APIVersion: ref.APIVersion,
@@ -178,8 +201,10 @@ func (r *testRun) create(ctx context.Context, want *component.Want) error {
 	if err != nil {
 		return r.refused(want.ID, err)
 	}
-	want.Object, want.ID = live, object.IDOf(live)
-	want.Key, r.created = want.ID.String(), append(r.created, want)
+	want.Object = live
+	want.ID = object.IDOf(live)
+	want.Key = want.ID.String()
+	r.created = append(r.created, want)
 	return nil
 }
 
@@ -194,7 +219,12 @@ func (r *testRun) refused(id object.ID, err error) error {
 func (r *testRun) await(ctx context.Context, test *component.Want) error {
 	started := r.Access.Now()
 	test.Policies.StatusHints = status.Hints{RunsOnce: true}
-	waiter := &wait.Waiter{Access: r.Access, Component: r.Record.Identity(r.Access), Owner: r.Record.Owner(), Budget: r.budget}
+	waiter := &wait.Waiter{
+		Access:    r.Access,
+		Component: r.Record.Identity(r.Access),
+		Owner:     r.Record.Owner(),
+		Budget:    r.budget,
+	}
 	// The object has no ownership labels, so it is awaited like one of somebody else.
 	target, _ := waiter.Target(ctx, &decide.Change{Want: test, Action: decide.Await}, test.Object)
 	err := waiter.Await(ctx, []*wait.Target{target}, wait.Options{})
@@ -242,11 +272,13 @@ func (r *testRun) showLog(ctx context.Context, pod *corev1.Pod, container string
 
 // cleanUp deletes the created objects, the last one first, also after an interrupt.
 func (r *testRun) cleanUp(ctx context.Context) []fault.Warning {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), record.LastWriteTimeout+time.Duration(len(r.created))*time.Second)
+	timeout := record.LastWriteTimeout + time.Duration(len(r.created))*time.Second
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
 	defer cancel()
 	var undeleted []string
 	for _, want := range slices.Backward(r.created) {
-		if err := r.Access.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, want.Object.GetUID()); err != nil && !cluster.IsGone(err) {
+		err := r.Access.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, want.Object.GetUID())
+		if err != nil && !cluster.IsGone(err) {
 			undeleted = append(undeleted, fmt.Sprintf(" %s   %s", want.ID, r.Access.ServerText(want.ID, err)))
 		}
 	}

@@ -54,8 +54,10 @@ func (o Operator) Await(ctx context.Context) error {
 // that has done so, if that triggers the action.
 func (o Operator) skippedWarning(omitted string) []fault.Warning {
 	if reason := o.Record.Reason; reason == record.StatusSuspended || reason == component.StatusStopped {
-		return []fault.Warning{{Title: "Component " + o.Record.Identity(o.Access).String() + " is " + strings.ToLower(reason),
-			Lines: []string{" " + omitted}}}
+		return []fault.Warning{{
+			Title: "Component " + o.Record.Identity(o.Access).String() + " is " + strings.ToLower(reason),
+			Lines: []string{" " + omitted},
+		}}
 	}
 	return nil
 }

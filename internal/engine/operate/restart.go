@@ -70,7 +70,10 @@ func (o Operator) restartAll(ctx context.Context, patterns []string) error {
 // workloadsOf returns the workloads that some patterns select. It fails if a pattern selects none.
 func workloadsOf(id component.Identity, rec *record.Record, patterns []string) ([]record.Item, error) {
 	all := slices.DeleteFunc(record.Applied(rec.Inventory), func(item record.Item) bool {
-		return item.ID.Group != "apps" || !slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, item.ID.Kind) || item.OwnedByOthers || item.Hook || item.MayBeAbsent()
+		kinds := []string{"Deployment", "StatefulSet", "DaemonSet"}
+		isWorkload := item.ID.Group == "apps" && slices.Contains(kinds, item.ID.Kind)
+		isTemporary := item.Hook || item.MayBeAbsent()
+		return !isWorkload || item.OwnedByOthers || isTemporary
 	})
 	if len(all) == 0 {
 		return nil, fault.ComponentErrorf("There is nothing to restart", "Component %s has no Deployment, StatefulSet or DaemonSet.", id)
@@ -85,11 +88,14 @@ func workloadsOf(id component.Identity, rec *record.Record, patterns []string) (
 		}
 	}
 	return slices.DeleteFunc(all, func(item record.Item) bool {
-		return len(patterns) > 0 && !slices.ContainsFunc(patterns, func(pattern string) bool { return component.MatchesID(pattern, item.Key) })
+		selectsItem := func(pattern string) bool { return component.MatchesID(pattern, item.Key) }
+		return len(patterns) > 0 && !slices.ContainsFunc(patterns, selectsItem)
 	}), nil
 }
 
-func (o Operator) restart(ctx context.Context, item record.Item, live *unstructured.Unstructured, now string, mode cluster.Mode) error {
+func (o Operator) restart(
+	ctx context.Context, item record.Item, live *unstructured.Unstructured, now string, mode cluster.Mode,
+) error {
 	refuse := func(err error, advice string) error {
 		return &fault.ObjectError{ID: item.ID, Title: "Workload cannot be restarted", Err: err, Advice: advice}
 	}
@@ -100,11 +106,14 @@ func (o Operator) restart(ctx context.Context, item record.Item, live *unstructu
 	if err != nil {
 		return o.Access.ConnectionError(err)
 	}
-	// Under the provider's own name, the next apply would remove the annotation and restart the pods again.
-	_, err = o.Access.Cluster.AsManager("kubectl-rollout").Merge(ctx, served, live, map[string]any{
+	annotations := map[string]any{restartedAt: now}
+	template := map[string]any{"metadata": map[string]any{"annotations": annotations}}
+	patch := map[string]any{
 		"metadata": map[string]any{"uid": live.GetUID()},
-		"spec":     map[string]any{"template": map[string]any{"metadata": map[string]any{"annotations": map[string]any{restartedAt: now}}}},
-	}, mode)
+		"spec":     map[string]any{"template": template},
+	}
+	// Under the provider's own name, the next apply would remove the annotation and restart the pods again.
+	_, err = o.Access.Cluster.AsManager("kubectl-rollout").Merge(ctx, served, live, patch, mode)
 	switch {
 	case cluster.ReasonOf(err) == cluster.Forbidden, cluster.IsUnreachable(err):
 		return o.Access.ConnectionError(fmt.Errorf("restarting %s: %w", item.ID, err))

@@ -35,7 +35,9 @@ func (o Operator) Secret(ctx context.Context, name, key string) (string, error) 
 	value, found := data[key]
 	switch {
 	case !found:
-		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret has no such key", "%s has no key %q. It has these: %s.", item.ID, key, phrase.Listed(slices.Sorted(maps.Keys(data))))}
+		keys := phrase.Listed(slices.Sorted(maps.Keys(data)))
+		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret has no such key",
+			"%s has no key %q. It has these: %s.", item.ID, key, keys)}
 	case !utf8.Valid(value):
 		return "", fault.ComponentErrorf("The value is not a string",
 			"The key %q of %s contains binary data, which Terraform cannot represent.", key, item.ID)

@@ -17,6 +17,7 @@ func skipChecksOption() schema.Attribute {
 	for _, check := range component.AllChecks() {
 		names = append(names, string(check))
 	}
+
 	return schema.SetAttribute{
 		Optional:    true,
 		ElementType: types.StringType,
@@ -28,8 +29,8 @@ func skipChecksOption() schema.Attribute {
 	}
 }
 
-// skippedChecks reads skip_checks. An unknown name skips nothing. No planned value depends on a
-// check, so the option does not make the cluster unknown.
+// skippedChecks reads skip_checks. An entry that is known only at apply skips nothing. Unlike most unknown options,
+// it does not keep the plan from using the cluster, because no planned value depends on a check.
 func (m providerModel) skippedChecks() component.Checks {
 	var skipped component.Checks
 	for _, check := range component.AllChecks() {

@@ -35,7 +35,8 @@ type kubeconfigSecretModel struct {
 	Key       types.String `tfsdk:"key"`
 }
 
-// clustersSchema returns the blocks cluster. Environment variables only apply to the main cluster.
+// clustersSchema returns the schema of the "cluster" blocks, which define clusters besides the main one. Environment
+// variables only apply to the main cluster, so the descriptions name none.
 func clustersSchema() schema.ListNestedBlock {
 	attributes := connectionAttributes(func(string) string { return "" })
 	attributes["name"] = schema.StringAttribute{
@@ -46,8 +47,9 @@ func clustersSchema() schema.ListNestedBlock {
 	attributes["cluster_id"] = schema.StringAttribute{
 		Optional:            true,
 		MarkdownDescription: "Identity of this cluster, like `cluster_id` of the provider for the main cluster.",
-		Validators:          []validator.String{clusterIDText()},
+		Validators:          []validator.String{clusterIDValidator()},
 	}
+
 	return schema.ListNestedBlock{
 		MarkdownDescription: "Additional cluster, with the options of `kubernetes`. Components and blueprints select it with `cluster`, " +
 			"so you can use `for_each` over clusters with one provider. Environment variables do not apply to this block.",
@@ -62,7 +64,8 @@ func clustersSchema() schema.ListNestedBlock {
 	}
 }
 
-// kubeconfigSecretSchema has no required attributes, for the same reason as [execSchema].
+// kubeconfigSecretSchema has no required attributes, because Terraform would require them even without the block.
+// [clusterBlock.checkSecret] checks them instead.
 func kubeconfigSecretSchema() schema.SingleNestedBlock {
 	return schema.SingleNestedBlock{
 		MarkdownDescription: "Secret in the main cluster with a kubeconfig. For a Secret of Cluster API, set `key` to `value`. " +
@@ -87,10 +90,10 @@ func kubeconfigSecretSchema() schema.SingleNestedBlock {
 	}
 }
 
-// clusterBlock is a block cluster.
+// clusterBlock is one "cluster" block. It has the options of the "kubernetes" block, and a few more.
 type clusterBlock struct{ kubernetesBlock }
 
-// clusters returns the blocks cluster.
+// clusters returns the "cluster" blocks. There are none while their list is unknown, as with a dynamic block.
 func (m providerModel) clusters() []clusterBlock {
 	var blocks []clusterBlock
 	for _, element := range m.Clusters.Elements() {
@@ -101,7 +104,7 @@ func (m providerModel) clusters() []clusterBlock {
 	return blocks
 }
 
-// clusterSettings reads the blocks cluster. It returns nil if there are none.
+// clusterSettings reads the "cluster" blocks, by name. It returns nil if there are none.
 func (m providerModel) clusterSettings(ctx context.Context) map[string]Cluster {
 	var all map[string]Cluster
 	for _, block := range m.clusters() {
@@ -118,36 +121,45 @@ func (b clusterBlock) name() string {
 	return name.ValueString()
 }
 
-// settings reads the block.
+// settings reads the connection from the block. It returns problems in ConfigError, so that only operations that need
+// this cluster fail.
 func (b clusterBlock) settings(ctx context.Context) Cluster {
-	have := Cluster{Unknown: values.UnknownNames(ctx, b.optionsByName())}
-	if len(have.Unknown) > 0 {
-		return have
+	settings := Cluster{Unknown: values.UnknownNames(ctx, b.optionsByName())}
+	if len(settings.Unknown) > 0 {
+		// For example, this run creates the cluster, so its host is known only at apply.
+		return settings
 	}
+
 	id, _ := b.option("cluster_id").(types.String)
-	have.ID = id.ValueString()
-	have.Config, have.ConfigError = b.config(func(string) string { return "" })
-	have.Config.Name = b.name()
+	settings.ID = id.ValueString()
+	// Environment variables only apply to the main cluster, so this one gets an empty environment.
+	settings.Config, settings.ConfigError = b.config(func(string) string { return "" })
+	settings.Config.Name = b.name()
+
 	secret, _ := b.option("kube_config_secret").(types.Object)
 	if secret.IsNull() {
-		if have.ConfigError == nil && have.Config.IsEmpty() {
-			have.ConfigError = &cluster.OptionError{
+		// Without a Secret, the block itself must say how to connect. If it has another problem, that one is
+		// reported.
+		if settings.ConfigError == nil && settings.Config.IsEmpty() {
+			settings.ConfigError = &cluster.OptionError{
 				Options: []string{"name"},
 				Text: fmt.Sprintf("the cluster %q has no connection: "+
 					"set config_path, config_paths, config_raw, in_cluster, host or a kube_config_secret block", b.name()),
 			}
 		}
-		return have
+		return settings
 	}
+
+	// The kubeconfig is in a Secret of the main cluster, which the engine reads later.
 	model := values.ObjectAs[kubeconfigSecretModel](secret)
-	have.Secret = &component.Reference{
+	settings.Secret = &component.Reference{
 		Kind:      "Secret",
 		Namespace: model.Namespace.ValueString(),
 		Name:      model.Name.ValueString(),
 		Key:       values.StringOr(model.Key, kubeconfigKey),
 	}
-	have.ConfigError = errors.Join(have.ConfigError, b.checkSecret(have))
-	return have
+	settings.ConfigError = errors.Join(settings.ConfigError, b.checkSecret(settings))
+	return settings
 }
 
 // optionsByName returns the options by their names in messages.
@@ -160,24 +172,26 @@ func (b clusterBlock) optionsByName() map[string]attr.Value {
 }
 
 // checkSecret returns the problems of the block kube_config_secret.
-func (b clusterBlock) checkSecret(have Cluster) error {
+func (b clusterBlock) checkSecret(settings Cluster) error {
 	var errs []error
-	if have.Secret.Namespace == "" || have.Secret.Name == "" {
-		errs = append(errs, b.problem("kube_config_secret", "kube_config_secret requires namespace and name"))
+	if settings.Secret.Namespace == "" || settings.Secret.Name == "" {
+		errs = append(errs, b.optionError("kube_config_secret", "kube_config_secret requires namespace and name"))
 	}
-	if !have.Config.IsEmpty() {
-		errs = append(errs, b.problem("kube_config_secret",
+	if !settings.Config.IsEmpty() {
+		errs = append(errs, b.optionError("kube_config_secret",
 			"kube_config_secret cannot be combined with other options of the connection: remove the others"))
 	}
 	return errors.Join(errs...)
 }
 
-// checkClusters reports the problems of the blocks cluster, each at its option.
+// checkClusters reports the problems of the "cluster" blocks, each at its option.
 func checkClusters(ctx context.Context, m providerModel, diags *diag.Diagnostics) {
 	seen := map[string]bool{}
 	for i, block := range m.clusters() {
 		at := path.Root("cluster").AtListIndex(i)
-		have := block.settings(ctx)
+		settings := block.settings(ctx)
+
+		// The name is empty while it is unknown.
 		name := block.name()
 		if name != "" && seen[name] {
 			diags.AddAttributeError(at.AtName("name"), "Several clusters have the same name",
@@ -185,14 +199,20 @@ func checkClusters(ctx context.Context, m providerModel, diags *diag.Diagnostics
 		} else {
 			seen[name] = true
 		}
-		if len(have.Unknown) > 0 {
+
+		if len(settings.Unknown) > 0 {
+			// The connection can only be checked when all of its options are known.
 			continue
 		}
-		for _, problem := range object.Problems(errors.Join(have.ConfigError, have.Config.Check())) {
+		for _, problem := range object.Problems(errors.Join(settings.ConfigError, settings.Config.Check())) {
 			var option *cluster.OptionError
 			if !errors.As(problem, &option) {
+				// Only a problem of an option has a place in the configuration.
 				continue
 			}
+
+			// Terraform shows the line of the first option that the block sets. If the problem is about missing
+			// options, it shows the block's name.
 			optionName := "name"
 			if k := slices.IndexFunc(option.Options, block.isSet); k >= 0 {
 				optionName = option.Options[k]

@@ -74,13 +74,13 @@ type providerModel struct {
 	Decryption             types.Object `tfsdk:"decryption"`
 }
 
-// keysModel is the block decryption of the provider.
-type keysModel struct {
+// decryptionModel is the provider's "decryption" block.
+type decryptionModel struct {
 	AgeKeys types.List `tfsdk:"age_keys"`
 	PGPKeys types.List `tfsdk:"pgp_keys"`
 }
 
-func keysBlock() schema.Block {
+func decryptionSchema() schema.Block {
 	keys := func(what string) schema.ListAttribute {
 		return schema.ListAttribute{
 			Optional:            true,
@@ -90,6 +90,7 @@ func keysBlock() schema.Block {
 			Validators:          []validator.List{listvalidator.NoNullValues()},
 		}
 	}
+
 	return schema.SingleNestedBlock{
 		MarkdownDescription: "Keys for sources that are encrypted with SOPS. Components with a `decryption` block use them. The provider " +
 			"keeps them in memory only.",
@@ -104,6 +105,7 @@ func keysBlock() schema.Block {
 func Schema() schema.Schema {
 	notEmpty := stringvalidator.LengthAtLeast(1)
 	managers := []validator.List{listvalidator.NoNullValues(), listvalidator.ValueStringsAre(notEmpty)}
+
 	return schema.Schema{
 		MarkdownDescription: "Deploys Helm charts, kustomizations and plain manifests to Kubernetes. The plan shows what changes in " +
 			"every object. The provider connects to the cluster only when it needs to, so the same run can create the cluster.",
@@ -111,7 +113,7 @@ func Schema() schema.Schema {
 			"kubernetes": kubernetesSchema(),
 			"cluster":    clustersSchema(),
 			"registry":   registriesSchema(),
-			"decryption": keysBlock(),
+			"decryption": decryptionSchema(),
 		},
 		Attributes: map[string]schema.Attribute{
 			"annotation_prefix": schema.StringAttribute{
@@ -143,12 +145,12 @@ func Schema() schema.Schema {
 					"provider. With an empty list, their fields stay. Default: " + wording.Codes(defaultAdoptedFieldManagers()) + ".",
 				Validators: managers,
 			},
-			"ignore_annotations": ignoredKeys("annotations"),
-			"ignore_labels":      ignoredKeys("labels"),
+			"ignore_annotations": ignoredKeysOption("annotations"),
+			"ignore_labels":      ignoredKeysOption("labels"),
 			"skip_checks":        skipChecksOption(),
 			"readiness_rules":    readinessRulesOption(),
-			"ready_when":         conditionsByKind("ready_when", "are ready"),
-			"failed_when":        conditionsByKind("failed_when", "have failed"),
+			"ready_when":         conditionsByKindOption("ready_when", "are ready"),
+			"failed_when":        conditionsByKindOption("failed_when", "have failed"),
 			"events_address": schema.StringAttribute{
 				Optional:  true,
 				Sensitive: true,
@@ -162,7 +164,7 @@ func Schema() schema.Schema {
 				MarkdownDescription: "Identity of the cluster, which is part of the owner ID of every object. Set it if you have no " +
 					"permission to read the namespace `kube-system`. It contains neither `/` nor white space. Default: the UID of " +
 					"`kube-system`.",
-				Validators: []validator.String{clusterIDText()},
+				Validators: []validator.String{clusterIDValidator()},
 			},
 			"default_service_account": schema.StringAttribute{
 				Optional: true,
@@ -211,8 +213,8 @@ func Schema() schema.Schema {
 
 // settings reads the configuration, and environment variables for options that are not set.
 func (m providerModel) settings(ctx context.Context, getenv func(string) string) *Settings {
-	have := &Settings{
-		Unknown:                m.unknown(ctx),
+	settings := &Settings{
+		Unknown:                m.unknownOptions(ctx),
 		ClusterID:              m.ClusterID.ValueString(),
 		AllowClusterChange:     m.AllowClusterChange.ValueBool(),
 		OnUnreachable:          values.StringOr(m.OnUnreachable, UnreachableIsError),
@@ -224,32 +226,39 @@ func (m providerModel) settings(ctx context.Context, getenv func(string) string)
 		AdoptedFieldManagers:   values.StringsOr(m.AdoptedFieldManagers, defaultAdoptedFieldManagers()),
 		MaxConcurrentRequests:  defaultMaxConcurrentRequests,
 		DefaultServiceAccount:  m.DefaultServiceAccount.ValueString(),
-		IgnoreAnnotations:      expressions(m.IgnoreAnnotations),
-		IgnoreLabels:           expressions(m.IgnoreLabels),
+		IgnoreAnnotations:      compileExpressions(m.IgnoreAnnotations),
+		IgnoreLabels:           compileExpressions(m.IgnoreLabels),
 		SkipChecks:             m.skippedChecks(),
 		Readiness:              m.readiness(),
 		EventsAddress:          m.EventsAddress.ValueString(),
 		Clusters:               m.clusterSettings(ctx),
 	}
-	have.Registries, have.RegistriesUnknown = m.registries(ctx)
+
+	settings.Registries, settings.RegistriesUnknown = m.registries(ctx)
 	if n := m.MaxConcurrentRequests; !n.IsNull() && !n.IsUnknown() {
-		have.MaxConcurrentRequests = int(n.ValueInt64())
+		settings.MaxConcurrentRequests = int(n.ValueInt64())
 	}
-	if keys := values.ObjectAs[keysModel](m.Decryption); keys != nil {
-		have.AgeKeys = values.StringsOr(keys.AgeKeys, nil)
-		have.PGPKeys = values.StringsOr(keys.PGPKeys, nil)
+	if keys := values.ObjectAs[decryptionModel](m.Decryption); keys != nil {
+		settings.AgeKeys = values.StringsOr(keys.AgeKeys, nil)
+		settings.PGPKeys = values.StringsOr(keys.PGPKeys, nil)
 	}
 	if m.PlanDetails.IsUnknown() {
-		have.PlanDetails = ""
+		// The value may turn out to be "fields", which hides values. So the default, which prints them, must not
+		// apply.
+		settings.PlanDetails = ""
 	}
-	if len(have.Unknown) == 0 {
-		have.Cluster, have.ConfigError = kubernetesBlock{m.Kubernetes}.config(getenv)
+
+	// While an option is unknown, as when this run creates the cluster, the provider plans without a connection.
+	if len(settings.Unknown) == 0 {
+		settings.Cluster, settings.ConfigError = kubernetesBlock{m.Kubernetes}.config(getenv)
 	}
-	return have
+	return settings
 }
 
-// unknown returns the names of the options that are not completely known yet.
-func (m providerModel) unknown(ctx context.Context) []string {
+// unknownOptions returns the sorted names of the options that are not completely known yet, and that keep the
+// provider from connecting. The contents of "cluster" and "registry" blocks are tracked separately. skip_checks and
+// terminal_progress do not count, because no planned value depends on them.
+func (m providerModel) unknownOptions(ctx context.Context) []string {
 	options := map[string]attr.Value{
 		"annotation_prefix":        m.AnnotationPrefix,
 		"field_manager":            m.FieldManager,
@@ -269,6 +278,8 @@ func (m providerModel) unknown(ctx context.Context) []string {
 		"failed_when":              m.FailedWhen,
 		"events_address":           m.EventsAddress,
 	}
+
+	// Blocks are unknown as a whole if they are dynamic, and their for_each is unknown.
 	if m.Clusters.IsUnknown() {
 		options["cluster"] = m.Clusters
 	}
@@ -278,8 +289,10 @@ func (m providerModel) unknown(ctx context.Context) []string {
 	for name, value := range m.Kubernetes.Attributes() {
 		options[MainOptions+name] = value
 	}
+
 	var unknown []string
 	for name, value := range options {
+		// Unlike IsUnknown, IsFullyKnown also finds an unknown element of a known list or map.
 		if raw, err := value.ToTerraformValue(ctx); err != nil || !raw.IsFullyKnown() {
 			unknown = append(unknown, name)
 		}
@@ -288,8 +301,8 @@ func (m providerModel) unknown(ctx context.Context) []string {
 	return unknown
 }
 
-// ignoredKeys returns an option that selects annotations or labels.
-func ignoredKeys(what string) schema.ListAttribute {
+// ignoredKeysOption returns the schema of ignore_annotations or ignore_labels. what is "annotations" or "labels".
+func ignoredKeysOption(what string) schema.ListAttribute {
 	return schema.ListAttribute{
 		Optional:    true,
 		ElementType: types.StringType,
@@ -301,8 +314,8 @@ func ignoredKeys(what string) schema.ListAttribute {
 	}
 }
 
-// expressions returns the regular expressions of a list. The validator has rejected invalid ones.
-func expressions(list types.List) []*regexp.Regexp {
+// compileExpressions returns the regular expressions of a list. The validator has rejected invalid ones.
+func compileExpressions(list types.List) []*regexp.Regexp {
 	var all []*regexp.Regexp
 	for _, text := range values.StringsOr(list, nil) {
 		if expression, err := regexp.Compile(text); err == nil {
@@ -312,7 +325,7 @@ func expressions(list types.List) []*regexp.Regexp {
 	return all
 }
 
-// clusterIDText accepts the identity of a cluster.
-func clusterIDText() validator.String {
+// clusterIDValidator accepts the identity of a cluster.
+func clusterIDValidator() validator.String {
 	return validate.Pattern(`^[^/\s]+$`, "must not contain slashes or white space")
 }

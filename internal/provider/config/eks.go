@@ -18,8 +18,8 @@ type eksModel struct {
 	Profile     types.String `tfsdk:"profile"`
 }
 
-// eksSchema has no required attributes, for the same reason as [execSchema]. It refuses empty texts,
-// because a value that is empty by mistake would select another identity.
+// eksSchema has no required attributes, because Terraform would require them even without the block. It refuses empty
+// strings, because a value that is empty by mistake would select another identity.
 func eksSchema() schema.SingleNestedBlock {
 	text := func(description string) schema.StringAttribute {
 		return schema.StringAttribute{
@@ -28,6 +28,7 @@ func eksSchema() schema.SingleNestedBlock {
 			Validators:          []validator.String{stringvalidator.LengthAtLeast(1)},
 		}
 	}
+
 	return schema.SingleNestedBlock{
 		MarkdownDescription: "Login to Amazon EKS without the AWS CLI. The provider signs a token with the AWS credentials of the " +
 			"machine, and renews it before it expires. You cannot combine this block with other credentials. See [Amazon " +
@@ -41,11 +42,13 @@ func eksSchema() schema.SingleNestedBlock {
 	}
 }
 
+// eks reads the nested "eks" block. It returns nil if the configuration has none.
 func (b kubernetesBlock) eks() *cluster.EKS {
 	block, ok := b.option("eks").(types.Object)
 	if !ok || block.IsNull() {
 		return nil
 	}
+
 	model := values.ObjectAs[eksModel](block)
 	return &cluster.EKS{
 		ClusterName: model.ClusterName.ValueString(),

@@ -22,21 +22,23 @@ import (
 // breaks relative links.
 const guides = "https://github.com/kubewave/terraform-provider-component/blob/main/docs/guides/"
 
-// kubernetesBlock is the block kubernetes. It is an object and not a model, because each option can
-// be unknown, and because most options are handled in the same way.
+// kubernetesBlock is the provider's "kubernetes" block. It is an object and not a struct with fields, because each
+// option can be unknown, and because most options are handled in the same way.
 type kubernetesBlock struct{ types.Object }
 
 // textOption is an option of type string.
 type textOption struct {
+	// env is the environment variable that stands in for the option.
 	name, env   string
 	description string
 	sensitive   bool
 	// inKubeconfig means that the option selects an entry of a kubeconfig.
 	inKubeconfig bool
-	// unless lists options with the same purpose. If one of them is set, the environment variable
-	// is not read.
-	unless []string
-	field  func(*cluster.Config) *string
+	// alternatives are options with the same purpose, such as another kind of login. If the block sets one of them,
+	// the environment variable is ignored.
+	alternatives []string
+	// field returns where the value goes.
+	field func(*cluster.Config) *string
 }
 
 func textOptions() []textOption {
@@ -63,11 +65,11 @@ func textOptions() []textOption {
 			field:        func(c *cluster.Config) *string { return &c.ContextAuthInfo },
 		},
 		{
-			name:        "host",
-			env:         "KUBE_HOST",
-			unless:      []string{"config_path", "config_paths"},
-			description: "URL of the API server, or host and port for `https`. It replaces the server in the kubeconfig.",
-			field:       func(c *cluster.Config) *string { return &c.Host },
+			name:         "host",
+			env:          "KUBE_HOST",
+			alternatives: []string{"config_path", "config_paths"},
+			description:  "URL of the API server, or host and port for `https`. It replaces the server in the kubeconfig.",
+			field:        func(c *cluster.Config) *string { return &c.Host },
 		},
 		{
 			name:        "cluster_ca_certificate",
@@ -89,44 +91,44 @@ func textOptions() []textOption {
 			field:       func(c *cluster.Config) *string { return &c.ProxyURL },
 		},
 		{
-			name:      "token",
-			env:       "KUBE_TOKEN",
-			sensitive: true,
-			unless:    []string{"username", "password", "client_certificate", "client_key", "exec", "eks"},
+			name:         "token",
+			env:          "KUBE_TOKEN",
+			sensitive:    true,
+			alternatives: []string{"username", "password", "client_certificate", "client_key", "exec", "eks"},
 			description: "Bearer token. It replaces all credentials in the kubeconfig. If it can expire before the apply ends, use " +
 				"`eks` or `exec` instead.",
 			field: func(c *cluster.Config) *string { return &c.Token },
 		},
 		{
-			name:   "username",
-			env:    "KUBE_USER",
-			unless: []string{"token", "client_certificate", "client_key", "exec", "eks"},
+			name:         "username",
+			env:          "KUBE_USER",
+			alternatives: []string{"token", "client_certificate", "client_key", "exec", "eks"},
 			description: "User name for HTTP basic authentication, for example with a proxy in front of the API server. It requires " +
 				"`password`.",
 			field: func(c *cluster.Config) *string { return &c.Username },
 		},
 		{
-			name:        "password",
-			env:         "KUBE_PASSWORD",
-			sensitive:   true,
-			unless:      []string{"token", "client_certificate", "client_key", "exec", "eks"},
-			description: "Password for HTTP basic authentication.",
-			field:       func(c *cluster.Config) *string { return &c.Password },
+			name:         "password",
+			env:          "KUBE_PASSWORD",
+			sensitive:    true,
+			alternatives: []string{"token", "client_certificate", "client_key", "exec", "eks"},
+			description:  "Password for HTTP basic authentication.",
+			field:        func(c *cluster.Config) *string { return &c.Password },
 		},
 		{
-			name:        "client_certificate",
-			env:         "KUBE_CLIENT_CERT_DATA",
-			unless:      []string{"token", "username", "password", "exec", "eks"},
-			description: "PEM-encoded client certificate. It requires `client_key`.",
-			field:       func(c *cluster.Config) *string { return &c.ClientCertificate },
+			name:         "client_certificate",
+			env:          "KUBE_CLIENT_CERT_DATA",
+			alternatives: []string{"token", "username", "password", "exec", "eks"},
+			description:  "PEM-encoded client certificate. It requires `client_key`.",
+			field:        func(c *cluster.Config) *string { return &c.ClientCertificate },
 		},
 		{
-			name:        "client_key",
-			env:         "KUBE_CLIENT_KEY_DATA",
-			sensitive:   true,
-			unless:      []string{"token", "username", "password", "exec", "eks"},
-			description: "PEM-encoded key of the client certificate.",
-			field:       func(c *cluster.Config) *string { return &c.ClientKey },
+			name:         "client_key",
+			env:          "KUBE_CLIENT_KEY_DATA",
+			sensitive:    true,
+			alternatives: []string{"token", "username", "password", "exec", "eks"},
+			description:  "PEM-encoded key of the client certificate.",
+			field:        func(c *cluster.Config) *string { return &c.ClientKey },
 		},
 	}
 }
@@ -138,25 +140,25 @@ func kubernetesSchema() schema.SingleNestedBlock {
 		MarkdownDescription: "Connection to the main cluster. Set a kubeconfig (`config_path`, `config_paths` or `config_raw`), a `host` " +
 			"with credentials, or `in_cluster`. You can combine a kubeconfig with a `host` and other credentials. The provider ignores " +
 			"`KUBECONFIG`. See [Connect to clusters](" + guides + "connections.md).",
-		Attributes: connectionAttributes(fromEnvironment),
+		Attributes: connectionAttributes(describeVariable),
 		Blocks:     map[string]schema.Block{"exec": execSchema(), "eks": eksSchema()},
 	}
 }
 
-// connectionAttributes returns the options of a connection. environment describes the variable of
-// an option.
-func connectionAttributes(environment func(string) string) map[string]schema.Attribute {
+// connectionAttributes returns the options of a connection. describeEnv returns the sentence about the environment
+// variable of an option, or nothing for a block to which the environment does not apply.
+func connectionAttributes(describeEnv func(string) string) map[string]schema.Attribute {
 	attributes := map[string]schema.Attribute{
 		"config_path": schema.StringAttribute{
 			Optional: true,
 			MarkdownDescription: strings.TrimSpace("Path of a kubeconfig file. `~` is the home directory. You cannot combine it with " +
-				"`config_paths`. " + environment("KUBE_CONFIG_PATH")),
+				"`config_paths`. " + describeEnv("KUBE_CONFIG_PATH")),
 		},
 		"config_paths": schema.ListAttribute{
 			Optional:    true,
 			ElementType: types.StringType,
 			MarkdownDescription: strings.TrimSpace("Paths of kubeconfig files to merge. If several files set the same name, the " +
-				"first one takes precedence. You cannot combine it with `config_path`. " + environment("KUBE_CONFIG_PATHS")),
+				"first one takes precedence. You cannot combine it with `config_path`. " + describeEnv("KUBE_CONFIG_PATHS")),
 		},
 		"config_raw": schema.StringAttribute{
 			Optional:            true,
@@ -171,14 +173,15 @@ func connectionAttributes(environment func(string) string) map[string]schema.Att
 		"insecure": schema.BoolAttribute{
 			Optional: true,
 			MarkdownDescription: strings.TrimSpace("If `true`, the provider accepts any certificate of the server. You cannot combine it " +
-				"with `cluster_ca_certificate`. Default: `false`. " + environment("KUBE_INSECURE")),
+				"with `cluster_ca_certificate`. Default: `false`. " + describeEnv("KUBE_INSECURE")),
 		},
 	}
+
 	for _, option := range textOptions() {
 		attributes[option.name] = schema.StringAttribute{
 			Optional:            true,
 			Sensitive:           option.sensitive,
-			MarkdownDescription: strings.TrimSpace(option.description + " " + environment(option.env)),
+			MarkdownDescription: strings.TrimSpace(option.description + " " + describeEnv(option.env)),
 		}
 	}
 	return attributes
@@ -215,58 +218,69 @@ func execSchema() schema.SingleNestedBlock {
 	}
 }
 
-func fromEnvironment(variable string) string {
+// describeVariable returns the sentence that names the environment variable in the description of an option.
+func describeVariable(variable string) string {
 	if variable == "KUBE_CONFIG_PATHS" {
 		return "Environment variable: " + wording.Code(variable) + ", a list as in `PATH`."
 	}
 	return "Environment variable: " + wording.Code(variable) + "."
 }
 
-// config merges the block with the environment.
+// config merges the block with the KUBE_* environment variables. The block always takes precedence. Origins notes
+// which values come from a variable, so that errors can name it.
 func (b kubernetesBlock) config(getenv func(string) string) (cluster.Config, error) {
 	config := cluster.Config{Origins: map[string]string{}}
-	errs := []error{b.emptyOptions(), b.configPaths(&config, getenv)}
+	errs := []error{b.checkEmptyOptions(), b.selectKubeconfigs(&config, getenv)}
 
-	// Environment variables override a kubeconfig from the environment. For a kubeconfig in the
-	// block, they only fill in what it leaves open.
+	// Environment variables override a kubeconfig from the environment. If the block has a kubeconfig or in_cluster,
+	// they only fill in what that leaves open. So a stray KUBE_HOST cannot redirect the provider to another cluster.
 	fallback := cluster.Config{}
-	environment := &config
+	envTarget := &config
 	if b.hasKubeconfig() || b.isTrue("in_cluster") {
-		environment = &fallback
+		envTarget = &fallback
 	}
+
 	if b.isSet("config_raw") {
 		config.ConfigRaw = b.text("config_raw")
 	}
 	config.InCluster = b.isTrue("in_cluster")
+
 	for _, option := range textOptions() {
 		value := getenv(option.env)
+		// The first match wins, so the variable is only used if the block has neither the option nor an alternative.
 		switch {
 		case b.isSet(option.name):
 			*option.field(&config) = b.text(option.name)
 			continue
-		case value == "" || slices.ContainsFunc(option.unless, b.isSet):
+		case value == "" || slices.ContainsFunc(option.alternatives, b.isSet):
 			continue
 		case !option.inKubeconfig:
-			*option.field(environment) = value
+			// A setting of the connection itself, such as KUBE_HOST or KUBE_TOKEN.
+			*option.field(envTarget) = value
 		case len(config.ConfigPaths) > 0 || config.ConfigRaw != "":
+			// A variable such as KUBE_CTX selects an entry of a kubeconfig. Without a kubeconfig, it is ignored.
 			*option.field(&config) = value
 		}
-		config.Origins[option.name] = variable(option.env)
+		config.Origins[option.name] = variableOrigin(option.env)
 	}
-	errs = append(errs, b.insecure(&config, environment, getenv))
+
+	errs = append(errs, b.mergeInsecure(&config, envTarget, getenv))
 	config.Exec = b.exec()
 	config.EKS = b.eks()
 	config.Fallback = fallback.Connection
 	return config, errors.Join(errs...)
 }
 
-// configPaths selects the kubeconfig files.
-func (b kubernetesBlock) configPaths(config *cluster.Config, getenv func(string) string) error {
-	one := getenv("KUBE_CONFIG_PATH")
-	several := getenv("KUBE_CONFIG_PATHS")
+// selectKubeconfigs sets config.ConfigPaths from the block or, if that names no cluster, from the environment.
+func (b kubernetesBlock) selectKubeconfigs(config *cluster.Config, getenv func(string) string) error {
+	envPath := getenv("KUBE_CONFIG_PATH")
+	envPaths := getenv("KUBE_CONFIG_PATHS")
+
+	// The cases of the block come first, because it takes precedence. For both, a conflict is ruled out before a path
+	// is used.
 	switch {
 	case b.isSet("config_path") && b.isSet("config_paths"):
-		return b.problem("config_path", "config_path and config_paths are both set: remove one of them")
+		return b.optionError("config_path", "config_path and config_paths are both set: remove one of them")
 	case b.isSet("config_path"):
 		config.ConfigPaths = []string{b.text("config_path")}
 		config.Origins["config_paths"] = "config_path"
@@ -274,28 +288,33 @@ func (b kubernetesBlock) configPaths(config *cluster.Config, getenv func(string)
 		config.ConfigPaths = values.StringsOr(b.option("config_paths").(types.List), nil)
 	case b.isSet("host"), b.isSet("config_raw"), b.isTrue("in_cluster"):
 		// A kubeconfig from the environment has credentials for another host.
-	case one != "" && several != "" && one != several:
-		return b.problem("config_path", "the environment variables KUBE_CONFIG_PATH and KUBE_CONFIG_PATHS are different: unset one of them")
-	case one != "":
-		config.ConfigPaths = []string{one}
-		config.Origins["config_paths"] = variable("KUBE_CONFIG_PATH")
-	case several != "":
-		config.ConfigPaths = slices.DeleteFunc(filepath.SplitList(several), func(path string) bool { return path == "" })
-		config.Origins["config_paths"] = variable("KUBE_CONFIG_PATHS")
+	case envPath != "" && envPaths != "" && envPath != envPaths:
+		return b.optionError("config_path",
+			"the environment variables KUBE_CONFIG_PATH and KUBE_CONFIG_PATHS are different: unset one of them")
+	case envPath != "":
+		config.ConfigPaths = []string{envPath}
+		config.Origins["config_paths"] = variableOrigin("KUBE_CONFIG_PATH")
+	case envPaths != "":
+		// A list such as "$UNSET:/a/config" has an empty entry.
+		config.ConfigPaths = slices.DeleteFunc(filepath.SplitList(envPaths), func(path string) bool { return path == "" })
+		config.Origins["config_paths"] = variableOrigin("KUBE_CONFIG_PATHS")
 	}
 	return nil
 }
 
-// insecure merges the option insecure, which cannot be combined with a certificate. If the block
-// sets one of them, the other one from the environment does not count.
-func (b kubernetesBlock) insecure(config, environment *cluster.Config, getenv func(string) string) error {
+// mergeInsecure merges the option insecure with KUBE_INSECURE, whose value goes to envTarget. insecure cannot be
+// combined with a CA certificate. If the block sets one of the two, the other one from the environment does not
+// count.
+func (b kubernetesBlock) mergeInsecure(config, envTarget *cluster.Config, getenv func(string) string) error {
 	if b.isSet("insecure") {
 		config.Insecure = b.option("insecure").(types.Bool).ValueBool()
 		if config.Insecure && !b.isSet("cluster_ca_certificate") {
+			// Drop the certificate from KUBE_CLUSTER_CA_CERT_DATA, if there is one.
 			config.ClusterCACertificate = ""
 		}
 		return nil
 	}
+
 	const env = "KUBE_INSECURE"
 	value := getenv(env)
 	if value == "" || b.isSet("cluster_ca_certificate") {
@@ -303,18 +322,21 @@ func (b kubernetesBlock) insecure(config, environment *cluster.Config, getenv fu
 	}
 	insecure, err := strconv.ParseBool(value)
 	if err != nil {
-		return b.problem("insecure", "%s must be true or false, got %q", variable(env), value)
+		return b.optionError("insecure", "%s must be true or false, got %q", variableOrigin(env), value)
 	}
-	environment.Insecure = insecure
-	config.Origins["insecure"] = variable(env)
+
+	envTarget.Insecure = insecure
+	config.Origins["insecure"] = variableOrigin(env)
 	return nil
 }
 
+// exec reads the nested "exec" block. It returns nil if the configuration has none.
 func (b kubernetesBlock) exec() *cluster.Exec {
 	block, ok := b.option("exec").(types.Object)
 	if !ok || block.IsNull() {
 		return nil
 	}
+
 	attributes := block.Attributes()
 	exec := &cluster.Exec{
 		APIVersion: attributes["api_version"].(types.String).ValueString(),
@@ -328,22 +350,24 @@ func (b kubernetesBlock) exec() *cluster.Exec {
 	return exec
 }
 
-// emptyOptions returns an error for each option that is set but empty. The environment does not
+// checkEmptyOptions returns an error for each option that is set but empty. The environment does not
 // replace such an option, because a value that is empty by mistake would select another cluster.
-func (b kubernetesBlock) emptyOptions() error {
+func (b kubernetesBlock) checkEmptyOptions() error {
 	var errs []error
 	for _, name := range slices.Sorted(maps.Keys(b.Attributes())) {
-		if isEmpty(b.option(name)) && !b.needsNo(name) {
-			errs = append(errs, b.problem(name, "the option %s is empty: set a value, or null to use the default", name))
+		if isEmpty(b.option(name)) && !b.isUnusedCredential(name) {
+			errs = append(errs, b.optionError(name, "the option %s is empty: set a value, or null to use the default", name))
 		}
 	}
 	return errors.Join(errs...)
 }
 
-// needsNo reports whether an option is a credential that a block with a host and another login can do without.
-// The providers of clouds return empty strings for the kinds of credentials that a cluster does not use.
-func (b kubernetesBlock) needsNo(name string) bool {
+// isUnusedCredential reports whether an option is an empty credential in a block that has a host and another login.
+// That is no mistake: the providers of clouds return empty strings for the kinds of credentials that a cluster does
+// not use.
+func (b kubernetesBlock) isUnusedCredential(name string) bool {
 	has := func(name string) bool { return b.isSet(name) && !isEmpty(b.option(name)) }
+
 	credentials := []string{"token", "username", "password", "client_certificate", "client_key"}
 	isEmptyCredential := slices.Contains(credentials, name) && b.text(name) == ""
 	logins := []string{"exec", "eks", "token", "username", "client_certificate"}
@@ -375,21 +399,24 @@ func (b kubernetesBlock) isTrue(name string) bool {
 	return ok && value.ValueBool()
 }
 
+// option returns the value of an option or a nested block. It is nil if the block is absent, or has no such option.
 func (b kubernetesBlock) option(name string) attr.Value { return b.Attributes()[name] }
 
 func (b kubernetesBlock) text(name string) string {
 	return b.option(name).(types.String).ValueString()
 }
 
-// isSet reports whether the configuration sets an option, such as "host" or "exec.command".
+// isSet reports whether the configuration sets an option, such as "host". For an option of a nested block, such as
+// "exec.command", it reports whether that block exists.
 func (b kubernetesBlock) isSet(name string) bool {
 	name, _, _ = strings.Cut(name, ".")
 	value := b.option(name)
 	return value != nil && !value.IsNull()
 }
 
-func (b kubernetesBlock) problem(option, format string, args ...any) error {
+func (b kubernetesBlock) optionError(option, format string, args ...any) error {
 	return &cluster.OptionError{Options: []string{option}, Text: fmt.Sprintf(format, args...)}
 }
 
-func variable(name string) string { return "the environment variable " + name }
+// variableOrigin names an environment variable as the origin of a value, for messages.
+func variableOrigin(name string) string { return "the environment variable " + name }

@@ -35,17 +35,20 @@ func Validate(ctx context.Context, block tfsdk.Config, getenv func(string) strin
 	if diags.HasError() {
 		return diags
 	}
+
 	checkClusters(ctx, model, &diags)
-	have := model.settings(ctx, getenv)
-	if len(have.Unknown) == 0 {
-		problems := errors.Join(have.ConfigError, have.Cluster.Check())
+
+	settings := model.settings(ctx, getenv)
+	// The connection to the main cluster can only be checked when all options are known.
+	if len(settings.Unknown) == 0 {
+		problems := errors.Join(settings.ConfigError, settings.Cluster.Check())
 		addOptionErrors(&diags, kubernetesBlock{model.Kubernetes}, problems)
 	}
 	return diags
 }
 
-// addOptionErrors reports the problems of options that are set in the configuration, each at its
-// attribute.
+// addOptionErrors reports the problems in err that concern an option which the block sets, each at that attribute. It
+// leaves out the others, such as those of environment variables, which are reported when the cluster is first needed.
 func addOptionErrors(diags *diag.Diagnostics, block kubernetesBlock, err error) {
 	for _, problem := range object.Problems(err) {
 		var option *cluster.OptionError

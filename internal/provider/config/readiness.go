@@ -26,8 +26,9 @@ func readinessRulesOption() schema.Attribute {
 	}
 }
 
-// conditionsByKind returns an option with conditions for all components.
-func conditionsByKind(name, meaning string) schema.Attribute {
+// conditionsByKindOption returns the schema of the provider's ready_when or failed_when. meaning completes the phrase
+// "when objects" in its description.
+func conditionsByKindOption(name, meaning string) schema.Attribute {
 	return schema.MapAttribute{
 		Optional:    true,
 		ElementType: types.StringType,

@@ -15,7 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
-// registryModel is a block registry.
+// registryModel is one "registry" block.
 type registryModel struct {
 	URL               types.String `tfsdk:"url"`
 	Username          types.String `tfsdk:"username"`
@@ -34,8 +34,8 @@ type registryModel struct {
 	Headers           types.Map    `tfsdk:"headers"`
 }
 
-// registriesSchema returns the blocks registry. Credentials for sources are options of the
-// provider, so that each refresh uses the current ones, and no state contains them.
+// registriesSchema returns the schema of the "registry" blocks. Credentials for sources are options of the provider,
+// so that each refresh uses the current ones, and no state contains them.
 func registriesSchema() schema.ListNestedBlock {
 	text := func(description string, sensitive bool, validators ...validator.String) schema.StringAttribute {
 		return schema.StringAttribute{
@@ -45,13 +45,14 @@ func registriesSchema() schema.ListNestedBlock {
 			Validators:          append(validators, stringvalidator.LengthAtLeast(1)),
 		}
 	}
-	beside := func(names ...string) validator.String {
+	alsoRequires := func(names ...string) validator.String {
 		var all []path.Expression
 		for _, name := range names {
 			all = append(all, path.MatchRelative().AtParent().AtName(name))
 		}
 		return stringvalidator.AlsoRequires(all...)
 	}
+
 	return schema.ListNestedBlock{
 		MarkdownDescription: "Credentials and certificates for the servers of sources. For each source, the provider uses the block with " +
 			"the longest matching `url`. Without one, it falls back to [the logins of Docker, Helm, " +
@@ -67,20 +68,20 @@ func registriesSchema() schema.ListNestedBlock {
 						"oci://, s3://, gs:// or ssh://, without a user name. Set the user name in the username argument"),
 				},
 			},
-			"username": text("User name. For a bucket, the access key.", false, beside("password")),
-			"password": text("Password, or a token that is used as a password. For a bucket, the secret key.", true, beside("username")),
+			"username": text("User name. For a bucket, the access key.", false, alsoRequires("password")),
+			"password": text("Password, or a token that is used as a password. For a bucket, the secret key.", true, alsoRequires("username")),
 			"token": text("Bearer token, instead of a user name and a password. For git on GitHub or GitLab, put the token into "+
 				"`password` instead. For a bucket, the session token, in addition to both keys. "+
 				"For `gs://`, an access token without keys.", true),
 			"ca_certificate": text("PEM-encoded CA certificates for the server, instead of those of the machine.", false,
 				stringvalidator.ConflictsWith(path.MatchRelative().AtParent().AtName("insecure"))),
-			"client_certificate": text("PEM-encoded client certificate.", false, beside("client_key")),
-			"client_key":         text("PEM-encoded key of the client certificate.", true, beside("client_certificate")),
-			"ssh_private_key":    text("Private key for git over SSH, in the format of `ssh-keygen`.", true, beside("ssh_known_hosts")),
-			"ssh_passphrase":     text("Passphrase of the private key, if it has one.", true, beside("ssh_private_key")),
+			"client_certificate": text("PEM-encoded client certificate.", false, alsoRequires("client_key")),
+			"client_key":         text("PEM-encoded key of the client certificate.", true, alsoRequires("client_certificate")),
+			"ssh_private_key":    text("Private key for git over SSH, in the format of `ssh-keygen`.", true, alsoRequires("ssh_known_hosts")),
+			"ssh_passphrase":     text("Passphrase of the private key, if it has one.", true, alsoRequires("ssh_private_key")),
 			"ssh_known_hosts": text("Keys of the SSH server, in the format of `known_hosts`. `ssh-keyscan` prints them. The provider "+
 				"refuses a server with another key.", false,
-				beside("ssh_private_key")),
+				alsoRequires("ssh_private_key")),
 			"insecure": schema.BoolAttribute{
 				Optional:            true,
 				MarkdownDescription: "If `true`, the provider accepts any certificate of the server. Default: `false`.",
@@ -110,16 +111,19 @@ func registriesSchema() schema.ListNestedBlock {
 	}
 }
 
-// registries reads the blocks registry. unknown means that at least a part of them is unknown.
+// registries reads the "registry" blocks. If any part of them is known only at apply, it returns none, and unknown is
+// true.
 func (m providerModel) registries(ctx context.Context) (all source.Registries, unknown bool) {
 	if len(values.UnknownNames(ctx, map[string]attr.Value{"registry": m.Registries})) > 0 {
 		return nil, true
 	}
+
 	for _, element := range m.Registries.Elements() {
 		block, isObject := element.(types.Object)
 		if !isObject {
 			continue
 		}
+
 		model := values.ObjectAs[registryModel](block)
 		all = append(all, source.Registry{
 			URL:               model.URL.ValueString(),

@@ -59,7 +59,7 @@ type Settings struct {
 	AgeKeys, PGPKeys []string
 }
 
-// Cluster is a block cluster.
+// Cluster contains the options of one "cluster" block, which defines a cluster besides the main one.
 type Cluster struct {
 	// Unknown names the options that are known only at apply.
 	Unknown []string
@@ -72,7 +72,7 @@ type Cluster struct {
 	ID string
 }
 
-// Secrets returns the credentials in the configuration.
+// Secrets returns the credentials in the configuration, so that messages can mask them.
 func (s *Settings) Secrets() []any {
 	var all []any
 	add := func(texts []string) {
@@ -80,6 +80,7 @@ func (s *Settings) Secrets() []any {
 			all = append(all, text)
 		}
 	}
+
 	add(s.Cluster.Secrets())
 	for _, block := range s.Clusters {
 		add(block.Config.Secrets())
@@ -94,7 +95,7 @@ func (s *Settings) Secrets() []any {
 	return all
 }
 
-// IsKnown reports whether all options are known, also those of the blocks cluster.
+// IsKnown reports whether the options of all clusters are known. It does not cover the registries.
 func (s *Settings) IsKnown() bool {
 	for _, block := range s.Clusters {
 		if len(block.Unknown) > 0 {

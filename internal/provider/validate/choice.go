@@ -11,16 +11,19 @@ import (
 
 // OneOf accepts the given values.
 func OneOf(accepted ...string) validator.String {
-	return choice(func(a, b string) bool { return a == b }, nil, accepted)
+	return oneOf(func(a, b string) bool { return a == b }, nil, accepted)
 }
 
 // OneOfInAnyCase is like [OneOf], but ignores the letter case. For the keys of instead, which are likely mistakes,
 // the error also says what to write.
 func OneOfInAnyCase(instead map[string]string, accepted ...string) validator.String {
-	return choice(strings.EqualFold, instead, accepted)
+	return oneOf(strings.EqualFold, instead, accepted)
 }
 
-func choice(same func(a, b string) bool, instead map[string]string, accepted []string) validator.String {
+// oneOf accepts a text that is the same as one of accepted, which must not be empty. instead maps likely mistakes to
+// the value that the error suggests.
+func oneOf(same func(a, b string) bool, instead map[string]string, accepted []string) validator.String {
+	// List the values as in: "a", "b" or "c".
 	quoted := make([]string, len(accepted))
 	for i, value := range accepted {
 		quoted[i] = strconv.Quote(value)
@@ -30,6 +33,7 @@ func choice(same func(a, b string) bool, instead map[string]string, accepted []s
 		choices = strings.Join(quoted[:len(quoted)-1], ", ") + " or " + choices
 	}
 	must := "must be " + choices
+
 	return Text("The value "+must+".", func(text string) error {
 		if slices.ContainsFunc(accepted, func(value string) bool { return same(value, text) }) {
 			return nil

@@ -15,17 +15,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-// OneChild accepts an object with exactly one child. An unknown child can still become null.
-// among lists the children that exclude each other, and what names them in messages. If both are
-// empty, all children exclude each other.
+// OneChild accepts an object that sets exactly one of the attributes in among, or of all its attributes if among is
+// empty. what is the noun for such an attribute in messages, and can be empty.
 //
-// It reports missing or additional children at the object itself, so that Terraform
-// prints the whole object.
+// It reports missing or additional attributes at the object itself, so that Terraform prints the whole object.
 func OneChild(what string, among ...string) validator.Object {
 	description := "Exactly one of the keys is set."
 	if len(among) > 0 {
 		description = "Exactly one of " + strings.Join(among, ", ") + " is set."
 	}
+
 	return Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
 		var choices, set []string
 		hasUnknown := false
@@ -36,6 +35,7 @@ func OneChild(what string, among ...string) validator.Object {
 			choices = append(choices, name)
 			switch {
 			case child.IsUnknown():
+				// At apply, it may be null or have a value. So it is neither one too many, nor is one missing.
 				hasUnknown = true
 			case !child.IsNull():
 				set = append(set, name)
@@ -43,6 +43,7 @@ func OneChild(what string, among ...string) validator.Object {
 		}
 		slices.Sort(choices)
 		slices.Sort(set)
+
 		subject := at.String()
 		if what != "" {
 			subject = what + " in " + subject
@@ -67,6 +68,7 @@ func Conditions(keys string, check func(pattern, expression string) error) valid
 		for _, pattern := range slices.Sorted(maps.Keys(elements)) {
 			expression, ok := elements[pattern].(types.String)
 			if !ok || expression.IsUnknown() {
+				// Terraform validates again when the expression is known.
 				continue
 			}
 			if err := check(pattern, expression.ValueString()); err != nil {

@@ -18,18 +18,18 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-// Key accepts keys that verify signatures. Messages do not quote them.
-func Key(what string, as func(text string) source.Verify) validator.String {
+// Key accepts keys that verify signatures. what describes them in messages, which do not quote them. toVerify puts
+// the text into the field for its kind of key, so that Check can parse it.
+func Key(what string, toVerify func(text string) source.Verify) validator.String {
 	return Text("The value contains "+what+".", func(text string) error {
 		if text == "" {
 			return fmt.Errorf("the value must contain %s", what)
 		}
-		return as(text).Check()
+		return toVerify(text).Check()
 	})
 }
 
-// SignedChart accepts the attribute verify if the chart can have such a signature.
-// It reports a kind of signature that the chart cannot have.
+// SignedChart checks that a chart can have the kind of signature that its attribute verify asks for.
 func SignedChart() validator.Object {
 	const description = "verify requires a chart in a repository, and cosign_key requires an OCI registry."
 	return Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
@@ -40,8 +40,10 @@ func SignedChart() validator.Object {
 		hasCosignKey := key != nil && !key.IsNull()
 		url := repository.ValueString()
 		isHelmRepository := strings.HasPrefix(url, "http") || source.IsBucketURL(url)
+
 		switch {
 		case verify.IsNull():
+			// The user asks for no signature.
 		case isSet(attributes["path"]):
 			diags.AddAttributeError(at.AtName("verify"), "A local chart cannot be verified",
 				"verify requires a chart in a repository. Remove verify, or set repository and name instead of path.")
@@ -52,8 +54,7 @@ func SignedChart() validator.Object {
 	})
 }
 
-// NonSecretHeaders accepts headers whose names do not indicate a secret.
-// It reports each header that probably contains a secret.
+// NonSecretHeaders refuses each HTTP header whose name indicates a secret, because Terraform would store its value.
 func NonSecretHeaders() validator.Map {
 	const description = "No header contains a secret."
 	return Map(description, func(at path.Path, value types.Map, diags *diag.Diagnostics) {
@@ -77,6 +78,7 @@ func ChartLocation() validator.String {
 		text = strings.TrimSpace(text)
 		switch {
 		case !strings.Contains(text, "://"), chartURL.MatchString(text):
+			// A name, a path, or a valid URL.
 			return nil
 		case urlWithUser.MatchString(text):
 			return errors.New("the URL must not contain a user name or password. Set credentials in a registry block of the provider")
@@ -95,6 +97,7 @@ func ChartVersion() validator.String {
 	return Text("The value is a version, a range of versions, or empty.", func(text string) error {
 		text = strings.TrimSpace(text)
 		if text == "" {
+			// An empty version counts as none, so the provider chooses one.
 			return nil
 		}
 		return checkVersionRange(text)
@@ -107,24 +110,27 @@ func isSet(value attr.Value) bool {
 	return text.ValueString() != ""
 }
 
-// OneChart accepts either the path of a chart, or its name. It reports missing and contradicting
-// attributes. An unknown attribute is neither, because it may turn out to be empty.
+// OneChart accepts a chart with either a local path, or a name. It reports missing and contradicting attributes. An
+// unknown attribute causes neither error, because it may turn out to be empty or not.
 func OneChart() validator.Object {
 	const description = "Either path or name is set."
 	return Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
 		attributes := value.Attributes()
-		local := attributes["path"]
+		localPath := attributes["path"]
 		name := attributes["name"]
 		isUnset := func(name string) bool { return !isSet(attributes[name]) }
-		set := slices.DeleteFunc([]string{"repository", "name", "version"}, isUnset)
+		repositoryArguments := slices.DeleteFunc([]string{"repository", "name", "version"}, isUnset)
 		const rule = "For a local chart, set path. For a chart in a repository, set repository and name."
+
 		switch {
-		case isSet(local) && len(set) > 0:
-			diags.AddAttributeError(at, "The chart has two locations", "path and "+strings.Join(set, ", ")+" are both set. "+rule)
-		case isSet(local), isSet(name), local.IsUnknown(), name.IsUnknown():
-		case len(set) == 0:
+		case isSet(localPath) && len(repositoryArguments) > 0:
+			diags.AddAttributeError(at, "The chart has two locations", "path and "+strings.Join(repositoryArguments, ", ")+" are both set. "+rule)
+		case isSet(localPath), isSet(name), localPath.IsUnknown(), name.IsUnknown():
+			// The chart has one location, or may have one at apply.
+		case len(repositoryArguments) == 0:
 			diags.AddAttributeError(at, "No chart", rule)
 		default:
+			// There is a repository or a version, but no name.
 			diags.AddAttributeError(at, "Incomplete reference to a chart", "name is missing. It is what helm_release calls chart. "+rule)
 		}
 	})
@@ -138,12 +144,14 @@ func SomeFiles() validator.Map {
 		if len(value.Elements()) == 0 {
 			diags.AddAttributeError(at, "No files", "The map of files is empty. Add at least one file.")
 		}
+
 		for name, content := range value.Elements() {
 			if content.IsNull() {
 				diags.AddAttributeError(at.AtMapKey(name), "Invalid file",
 					fmt.Sprintf("The content of %q is null. For an empty file, set it to \"\".", name))
 			}
 		}
+
 		for _, problem := range source.NameProblems(slices.Sorted(maps.Keys(value.Elements()))) {
 			diags.AddAttributeError(at.AtMapKey(problem.Name), "Invalid file", wording.Sentence(problem.Error()))
 		}

@@ -68,7 +68,8 @@ func DNSSubdomain(length int) validator.String {
 	})
 }
 
-// BlueprintName accepts names that differ from the names of versions.
+// BlueprintName accepts the names of blueprints. It refuses "--", because a blueprint could then have the name of
+// another blueprint's version.
 func BlueprintName() validator.String {
 	rule := fmt.Sprintf(`at most %d lower-case letters, digits, hyphens and dots. It begins and ends with a letter or a digit. `+
 		`It does not contain "--", which separates the name from the version`, blueprint.MaxNameLength)

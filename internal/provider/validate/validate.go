@@ -54,7 +54,9 @@ func (r rule[T]) Description(context.Context) string { return r.description }
 // MarkdownDescription describes a valid value.
 func (r rule[T]) MarkdownDescription(context.Context) string { return r.description }
 
-func (r rule[T]) apply(at path.Path, value T, diags *diag.Diagnostics) {
+// checkIfKnown runs the check, unless the attribute is not set or not known yet. Terraform validates again when it
+// knows the value.
+func (r rule[T]) checkIfKnown(at path.Path, value T, diags *diag.Diagnostics) {
 	if !value.IsNull() && !value.IsUnknown() {
 		r.check(at, value, diags)
 	}
@@ -64,26 +66,26 @@ type textRule struct{ rule[types.String] }
 
 // ValidateString implements [validator.String].
 func (r textRule) ValidateString(_ context.Context, req validator.StringRequest, resp *validator.StringResponse) {
-	r.apply(req.Path, req.ConfigValue, &resp.Diagnostics)
+	r.checkIfKnown(req.Path, req.ConfigValue, &resp.Diagnostics)
 }
 
 type objectRule struct{ rule[types.Object] }
 
 // ValidateObject implements [validator.Object].
 func (r objectRule) ValidateObject(_ context.Context, req validator.ObjectRequest, resp *validator.ObjectResponse) {
-	r.apply(req.Path, req.ConfigValue, &resp.Diagnostics)
+	r.checkIfKnown(req.Path, req.ConfigValue, &resp.Diagnostics)
 }
 
 type mapRule struct{ rule[types.Map] }
 
 // ValidateMap implements [validator.Map].
 func (r mapRule) ValidateMap(_ context.Context, req validator.MapRequest, resp *validator.MapResponse) {
-	r.apply(req.Path, req.ConfigValue, &resp.Diagnostics)
+	r.checkIfKnown(req.Path, req.ConfigValue, &resp.Diagnostics)
 }
 
 type dynamicRule struct{ rule[types.Dynamic] }
 
 // ValidateDynamic implements [validator.Dynamic].
 func (r dynamicRule) ValidateDynamic(_ context.Context, req validator.DynamicRequest, resp *validator.DynamicResponse) {
-	r.apply(req.Path, req.ConfigValue, &resp.Diagnostics)
+	r.checkIfKnown(req.Path, req.ConfigValue, &resp.Diagnostics)
 }

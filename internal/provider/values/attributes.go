@@ -24,6 +24,7 @@ func StringsOr(list types.List, otherwise []string) []string {
 	if list.IsNull() || list.IsUnknown() {
 		return otherwise
 	}
+
 	texts := []string{}
 	for _, element := range list.Elements() {
 		if text, ok := element.(types.String); ok && !text.IsNull() && !text.IsUnknown() {
@@ -34,9 +35,9 @@ func StringsOr(list types.List, otherwise []string) []string {
 }
 
 // Texts returns the texts of a known map.
-func Texts(files types.Map) map[string]string {
-	texts := make(map[string]string, len(files.Elements()))
-	for name, element := range files.Elements() {
+func Texts(attribute types.Map) map[string]string {
+	texts := make(map[string]string, len(attribute.Elements()))
+	for name, element := range attribute.Elements() {
 		if text, ok := element.(types.String); ok {
 			texts[name] = text.ValueString()
 		}
@@ -49,6 +50,7 @@ func TextsIfAllKnown(attribute types.Map) map[string]string {
 	if attribute.IsNull() || attribute.IsUnknown() {
 		return nil
 	}
+
 	texts := make(map[string]string, len(attribute.Elements()))
 	for key, value := range attribute.Elements() {
 		text, ok := value.(types.String)
@@ -71,12 +73,13 @@ func KnownEntries(attribute types.Map) map[string]string {
 	return texts
 }
 
-// ObjectAs returns the children of an object attribute, which can be unknown, as the fields of a
-// struct. It returns nil if the object itself is null or unknown.
+// ObjectAs copies the attributes of an object into the fields of a struct, by their tfsdk tags. Each field must have
+// the Terraform type of its attribute, which can be unknown. It returns nil if the object itself is null or unknown.
 func ObjectAs[T any](object types.Object) *T {
 	if object.IsNull() || object.IsUnknown() {
 		return nil
 	}
+
 	var model T
 	fields := reflect.ValueOf(&model).Elem()
 	children := object.Attributes()
@@ -95,7 +98,7 @@ func UnknownNames(ctx context.Context, inputs map[string]attr.Value) []string {
 		if inputs[name].IsNull() {
 			continue
 		}
-		// An element of a set can be unknown, too.
+		// Unlike IsUnknown, IsFullyKnown also finds an unknown element of a known collection.
 		if value, err := inputs[name].ToTerraformValue(ctx); err != nil || !value.IsFullyKnown() {
 			unknown = append(unknown, name)
 		}

@@ -35,11 +35,12 @@ const numberBits = 512
 // values ("" for all values), which become [UnknownMarker].
 func Of(v types.Dynamic) (values map[string]any, unknown []string, err error) {
 	var reader valueReader
-	values = reader.layer("", v)
+	values = reader.readLayer("", v)
 	return values, reader.unknown, errors.Join(reader.errs...)
 }
 
-// Read reads values from an object with [Of], or from a text with [ParseSensitive].
+// Read converts the values of a chart like [Of]. A string attribute, such as sensitive_values, is parsed with
+// [ParseSensitive] instead.
 func Read(value attr.Value) (values map[string]any, unknown []string, err error) {
 	text, isText := value.(types.String)
 	switch {
@@ -47,10 +48,12 @@ func Read(value attr.Value) (values map[string]any, unknown []string, err error)
 		dynamic, _ := value.(types.Dynamic)
 		return Of(dynamic)
 	case text.IsUnknown():
+		// The empty path stands for all values.
 		return nil, []string{""}, nil
 	case text.IsNull():
 		return nil, nil, nil
 	}
+
 	values, err = ParseSensitive(text.ValueString())
 	return values, nil, err
 }
@@ -63,9 +66,12 @@ func ParseSensitive(text string) (map[string]any, error) {
 	const advice = "write yamlencode({ password = var.password }), or use a file with file(\"secrets.yaml\")"
 	value, err := object.DecodeValue([]byte(text))
 	if err != nil {
+		// If the text is refused because its YAML aliases expand too far, say so. That error quotes nothing.
 		if err := object.CheckAliases([]byte(text)); err != nil {
 			return nil, fmt.Errorf("the string cannot be read: %w", err)
 		}
+
+		// Of the parser's message, only the line number is safe to show.
 		where := ""
 		if line := lineOfError.FindString(err.Error()); line != "" {
 			where = " (" + line + ")"
@@ -73,6 +79,8 @@ func ParseSensitive(text string) (map[string]any, error) {
 		return nil, fmt.Errorf("the string is not valid YAML or JSON%s. Its content is sensitive and not shown. To set values, %s",
 			where, advice)
 	}
+
+	// An empty document is nil, and sets no values.
 	values, isMap := value.(map[string]any)
 	if !isMap && value != nil {
 		return nil, errors.New("the string must contain a map of values. To set values, " + advice)
@@ -84,7 +92,7 @@ func ParseSensitive(text string) (map[string]any, error) {
 // could be converted.
 func Plain(v attr.Value) (content any, complete bool) {
 	var reader valueReader
-	content = reader.value("", v)
+	content = reader.readValue("", v)
 	return content, len(reader.unknown) == 0 && len(reader.errs) == 0
 }
 
@@ -94,7 +102,8 @@ type valueReader struct {
 	errs    []error
 }
 
-func (r *valueReader) value(path string, v attr.Value) any {
+// readValue converts a value of Terraform into what a JSON decoder would return. path is its place, for messages.
+func (r *valueReader) readValue(path string, v attr.Value) any {
 	if v.IsUnknown() {
 		r.unknown = append(r.unknown, path)
 		return UnknownMarker
@@ -102,6 +111,7 @@ func (r *valueReader) value(path string, v attr.Value) any {
 	if v.IsNull() {
 		return nil
 	}
+
 	switch v := v.(type) {
 	case types.String:
 		return v.ValueString()
@@ -114,39 +124,41 @@ func (r *valueReader) value(path string, v attr.Value) any {
 		}
 		return number
 	case types.Object:
-		return r.mapping(path, v.Attributes())
+		return r.readMap(path, v.Attributes())
 	case types.Map:
-		return r.mapping(path, v.Elements())
+		return r.readMap(path, v.Elements())
 	case types.List:
-		return r.sequence(path, v.Elements())
+		return r.readList(path, v.Elements())
 	case types.Set:
-		return r.sequence(path, v.Elements())
+		return r.readList(path, v.Elements())
 	case types.Tuple:
-		return r.sequence(path, v.Elements())
+		return r.readList(path, v.Elements())
 	case types.Dynamic:
-		return r.value(path, v.UnderlyingValue())
+		return r.readValue(path, v.UnderlyingValue())
 	case types.Int64:
+		// This type and the next do not occur in the values of a chart, but in other attributes, which [Plain]
+		// converts.
 		return v.ValueInt64()
 	case timeouts.Value:
-		return r.value(path, v.Object)
+		return r.readValue(path, v.Object)
 	default:
 		r.errs = append(r.errs, fmt.Errorf("%s: a value of type %s cannot be converted", path, kindOf(v)))
 		return nil
 	}
 }
 
-func (r *valueReader) mapping(path string, elements map[string]attr.Value) map[string]any {
+func (r *valueReader) readMap(path string, elements map[string]attr.Value) map[string]any {
 	values := make(map[string]any, len(elements))
 	for _, key := range slices.Sorted(maps.Keys(elements)) {
-		values[key] = r.value(AtKey(path, key), elements[key])
+		values[key] = r.readValue(AtKey(path, key), elements[key])
 	}
 	return values
 }
 
-func (r *valueReader) sequence(path string, elements []attr.Value) []any {
+func (r *valueReader) readList(path string, elements []attr.Value) []any {
 	values := make([]any, len(elements))
 	for i, element := range elements {
-		values[i] = r.value(path+"["+strconv.Itoa(i)+"]", element)
+		values[i] = r.readValue(path+"["+strconv.Itoa(i)+"]", element)
 	}
 	return values
 }
@@ -163,6 +175,7 @@ func plainNumber(number *big.Float) (any, error) {
 		float, _ := number.Float64()
 		return float, nil
 	}
+
 	whole, _ := number.Int(nil)
 	if whole.IsInt64() {
 		return whole.Int64(), nil
@@ -223,6 +236,8 @@ func Attribute(content any) (attr.Value, error) {
 	return value, err
 }
 
+// valueOf converts a Go value into the value that Terraform would read from the same literal, and its type. Maps
+// become objects and slices become tuples, whose elements can differ in type. path is its place, for messages.
 func valueOf(path string, v any) (attr.Type, attr.Value, error) {
 	switch v := v.(type) {
 	case nil:
@@ -255,6 +270,7 @@ func numberOf(path, digits string) (attr.Type, attr.Value, error) {
 	if whole, ok := new(big.Int).SetString(digits, 10); ok {
 		return types.NumberType, types.NumberValue(new(big.Float).SetInt(whole)), nil
 	}
+
 	number, _, err := big.ParseFloat(digits, 10, numberBits, big.ToNearestEven)
 	if err != nil || number.IsInf() {
 		return nil, nil, fmt.Errorf("%s: %q is not a finite number", path, digits)
@@ -272,6 +288,7 @@ func objectOf(path string, values map[string]any) (attr.Type, attr.Value, error)
 			return nil, nil, err
 		}
 	}
+
 	object, diags := types.ObjectValue(kinds, elements)
 	return types.ObjectType{AttrTypes: kinds}, object, asError(path, diags)
 }
@@ -286,6 +303,7 @@ func tupleOf(path string, values []any) (attr.Type, attr.Value, error) {
 			return nil, nil, err
 		}
 	}
+
 	tuple, diags := types.TupleValue(kinds, elements)
 	return types.TupleType{ElemTypes: kinds}, tuple, asError(path, diags)
 }

@@ -20,7 +20,8 @@ func InvalidTitle(at path.Path) string {
 	return "Invalid " + strings.Join(names, ".")
 }
 
-// firstWord matches a word at the beginning of a text. Names and paths have other characters.
+// firstWord matches a plain word in lower case at the beginning of a text. It does not match a name or a path, such
+// as config_path or templates/a.yaml, which must not be capitalized.
 var firstWord = regexp.MustCompile(`^[a-z]+ `)
 
 // Sentence returns the text of an error as a sentence. A text of several lines ends with a list,

@@ -6,14 +6,15 @@ import (
 )
 
 var (
-	// prose matches a line of the outermost level that begins or ends like a sentence.
+	// prose matches a line that is indented by one space, and begins or ends like a sentence.
 	prose = regexp.MustCompile(`^ ([A-Z][a-z]*[ ,:]|\S+ \S+ .*[.:]$)`)
-	// row matches a line with columns, or one that an object and a colon begin.
+	// row matches a line with columns, or one that begins with an object, as in "Deployment.apps/shop/web: denied".
 	row = regexp.MustCompile(`   |^ [A-Z]\S*/\S+: `)
 )
 
-// Wrappable returns a message whose sentences are not indented. Terraform only wraps such lines, and a terminal breaks
-// the others inside words. Rows about objects keep their indentation, and so do commands and blocks, which have more.
+// Wrappable removes the leading space from the sentences of a message. Terraform only wraps lines without
+// indentation, and a terminal breaks the others inside words. Rows about objects keep their space. So do commands and
+// blocks, which are indented further.
 func Wrappable(message string) string {
 	lines := strings.Split(message, "\n")
 	for i, line := range lines {

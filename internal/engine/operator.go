@@ -20,18 +20,23 @@ type Operation struct {
 	ShowLogs bool
 }
 
-// Operator reads the record of a component, and returns an operator for it.
+// Operator reads the record of a component, and returns an [operate.Operator], which can await, test or restart the
+// component, and read its Secrets.
 func (e *Engine) Operator(ctx context.Context, op Operation) (operate.Operator, error) {
 	rec, err := follow.Load(ctx, e.access, op.Component)
 	if err != nil {
 		return operate.Operator{}, err
 	}
+
 	recorded, _ := rec.Inputs["service_account_name"].(string)
-	actor, err := e.As(rec.Namespace, cmp.Or(op.ServiceAccount, recorded, op.DefaultServiceAccount))
+	impersonated, err := e.As(rec.Namespace, cmp.Or(op.ServiceAccount, recorded, op.DefaultServiceAccount))
 	if err != nil {
 		return operate.Operator{}, err
 	}
-	access := actor.access
+
+	// The logs of pods can contain secrets. Only an apply of the component in this run has learned which ones to
+	// mask. Without one, the logs of a component with secret inputs are hidden, unless the user asks for them.
+	access := impersonated.access
 	appliedInThisRun, _ := e.peers.Applied.Load(op.Component.Key())
 	if !appliedInThisRun && !op.ShowLogs {
 		access = access.With(func(options *session.Options) { options.Logs = session.LogsIfMaskable })

@@ -12,59 +12,69 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// anotherCluster returns the error about a component that was applied to another cluster, according
-// to state. done says what was not done.
-func anotherCluster(s *session.Access, id component.Identity, known, now, done string) error {
+// otherClusterError returns the error about a component that was applied to another cluster, according to the state.
+// The clusters are given by their IDs. outcome is a sentence such as "Nothing was deleted."
+func otherClusterError(access *session.Access, id component.Identity, clusterInState, currentCluster, outcome string) error {
 	advice := "Point the provider to the previous cluster. " +
 		"If that cluster no longer exists, or to move the component, set allow_cluster_change = true for one apply only. " +
 		"The provider then creates all objects in the new cluster, and leaves those in the previous cluster."
-	if s.Options.AllowClusterChange {
+	if access.Options.AllowClusterChange {
+		// The change is allowed, but the approved plan has listed the objects of the previous cluster.
 		advice = "The plan was made for the objects in the previous cluster. Run terraform plan again, without -refresh=false."
 	}
 	return fault.ComponentErrorf("The provider points to a different cluster",
 		"Component %s was applied to the cluster with ID %s. The provider now points to the cluster with ID %s. %s %s",
-		id, known, now, done, advice)
+		id, clusterInState, currentCluster, outcome, advice)
 }
 
-// inThisCluster returns the prior state of a component for the cluster that an operation has found. If the run has
-// replaced the cluster, there was no connection for a refresh. With allow_cluster_change, it takes place now.
-// refreshed says that the plan has already listed the objects of the former cluster, and done what an error leaves undone.
+// inThisCluster returns the prior state that a plan or a deletion may use in the cluster with clusterID. Usually that
+// is prior itself, which is nil for a create. If the state is from another cluster, it fails, and the error ends with
+// outcome.
+//
+// The exception is a run that replaces the cluster, with allow_cluster_change. Its plan had no connection for a
+// refresh, so that takes place now. refreshed says that the plan did have one, and has listed the objects of the
+// former cluster. The user has then approved something else.
 func (e *Engine) inThisCluster(
-	ctx context.Context, id component.Identity, prior *record.Prior, clusterID string, refreshed bool, done string,
+	ctx context.Context, id component.Identity, prior *record.Prior, clusterID string, refreshed bool, outcome string,
 ) (*record.Prior, []fault.Warning, error) {
 	if prior == nil || !prior.Private.IsElsewhere(clusterID) {
 		return prior, nil, nil
 	}
 	if refreshed || !e.access.Options.AllowClusterChange {
-		return nil, nil, anotherCluster(e.access, id, prior.Private.ClusterID, clusterID, done)
+		return nil, nil, otherClusterError(e.access, id, prior.Private.ClusterID, clusterID, outcome)
 	}
-	found, err := e.Refresh(ctx, id, *prior)
+
+	current, err := e.Refresh(ctx, id, *prior)
 	if err != nil {
 		return nil, nil, err
 	}
-	found.Private.DataOwners = nil // The approved plan has not seen this data.
-	return &record.Prior{State: found.State, Private: found.Private}, found.Warnings, nil
+	current.Private.DataOwners = nil // The approved plan has not seen this data.
+	return &record.Prior{State: current.State, Private: current.Private}, current.Warnings, nil
 }
 
-// MovesFrom reports whether allow_cluster_change applies to something that is in the cluster with the given ID.
-// Without a connection, that is possible.
+// MovesFrom reports whether allow_cluster_change is set, and the provider may now point to another cluster than the
+// one with clusterID. That is the ID in the state, which can be empty.
 func (e *Engine) MovesFrom(ctx context.Context, clusterID string) bool {
 	if !e.access.Options.AllowClusterChange || clusterID == "" {
 		return false
 	}
 	if e.access.Cluster == nil {
+		// The provider's configuration is unknown, so this run may replace the cluster.
 		return true
 	}
+
 	now, err := e.access.ProviderCluster().ID(ctx)
 	return err == nil && now != clusterID
 }
 
-// possibleMove warns of the data in a plan without a connection. If the run replaces the cluster, the refresh
-// takes place only after the approval.
+// possibleMove warns that a component with PVCs may move to a new cluster, which lacks their data. It is for a plan
+// without a connection: if the run replaces the cluster, the refresh that would warn comes only after the approval.
 func (e *Engine) possibleMove(ctx context.Context, id component.Identity, prior *record.Prior) []fault.Warning {
 	if prior == nil || !e.MovesFrom(ctx, prior.Private.ClusterID) || !refresh.HasPVCs(prior.Items()) {
 		return nil
 	}
+
+	// RestoreFirst adds the advice to restore the data before the component is applied there.
 	return []fault.Warning{refresh.RestoreFirst(fault.Warning{
 		Title: fmt.Sprintf("Component %s may move to a different cluster", id),
 		Lines: []string{" The cluster is not known yet (allow_cluster_change). If this run replaces it, create only the cluster first, with -target."},
@@ -76,10 +86,11 @@ func (e *Engine) possibleMove(ctx context.Context, id component.Identity, prior 
 // objects. It returns nil if the record was copied from the previous cluster, because this cluster
 // then has the component, too.
 func refreshElsewhere(
-	s *session.Access, id component.Identity, prior record.Prior, rec *record.Record, clusterID string,
+	access *session.Access, id component.Identity, prior record.Prior, rec *record.Record, clusterID string,
 ) *Refreshed {
 	former := prior.Private.ClusterID
-	if !s.Options.AllowClusterChange {
+	if !access.Options.AllowClusterChange {
+		// The provider probably points to the wrong cluster. The plan that follows fails.
 		return &Refreshed{
 			State:   prior.State,
 			Private: prior.Private,
@@ -90,9 +101,12 @@ func refreshElsewhere(
 			}},
 		}
 	}
+
+	// This cluster has a copy of the record, as after the restore of a backup.
 	if rec != nil && rec.Instance == prior.Private.Instance {
 		return nil
 	}
+
 	objects := phrase.Counted(len(prior.Objects), "object", "objects")
 	move := fault.Warning{
 		Title: fmt.Sprintf("Component %s will move to a different cluster", id),
@@ -103,8 +117,11 @@ func refreshElsewhere(
 		},
 	}
 	if refresh.HasPVCs(prior.Items()) {
+		// The new PVCs would be empty, so add the advice to restore their data first.
 		move = refresh.RestoreFirst(move)
 	}
+
+	// Without objects in the state, the next plan installs the component in this cluster.
 	return &Refreshed{
 		State: record.State{
 			Objects:   map[string]string{},

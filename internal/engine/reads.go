@@ -9,7 +9,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 )
 
-// recentReads holds what the last step has read of each component.
+// recentReads holds the API server's responses to the last refresh or plan of each component, so that the step which
+// follows at once need not send the same requests.
 type recentReads struct{ byComponent sync.Map }
 
 // readsLifetime is how long the answers that a step has got are used by the next one. Terraform plans
@@ -36,5 +37,5 @@ func (r *recentReads) reuse(ctx context.Context, id component.Identity) (_ conte
 	return reads.(*cluster.Reads).Use(ctx), true
 }
 
-// forget makes the next step read a component anew, because this one has changed it.
+// forget drops the responses about a component that an apply or a deletion has changed.
 func (r *recentReads) forget(id component.Identity) { r.byComponent.Delete(id) }

@@ -14,8 +14,7 @@ func (e *Engine) Report(ctx context.Context, id component.Identity, grace time.D
 	return health.Read(ctx, e.access, id, grace)
 }
 
-// Overview is like [Engine.Report] for all components in a namespace or, if it is empty, in the
-// cluster.
+// Overview is like [Engine.Report] for all components in a namespace or, if it is empty, in the cluster.
 func (e *Engine) Overview(ctx context.Context, namespace string, grace time.Duration) ([]*health.Report, error) {
 	return health.ReadAll(ctx, e.access, namespace, grace)
 }

@@ -23,12 +23,13 @@ func PoliciesOf(obj *unstructured.Unstructured, prefix string, defaults Defaults
 	p := Policies{
 		Adoption:        AdoptionPolicy(r.policy("adoption-policy", AdoptionPolicies, string(defaults.Adoption))),
 		Reconcile:       ReconcilePolicy(r.policy("reconcile-policy", reconcilePolicies, string(ReconcileOnObjectChange))),
-		Update:          UpdatePolicy(r.policy("update-policy", objectUpdatePolicies, defaultUpdate(obj, defaults))),
+		Update:          UpdatePolicy(r.policy("update-policy", objectUpdatePolicies, defaultUpdatePolicy(obj, defaults))),
 		Delete:          DeletePolicy(r.policy("delete-policy", objectDeletePolicies, string(defaults.Delete))),
 		DeleteExplicit:  r.has("delete-policy"),
 		ReapplyInterval: r.duration("reapply-interval", defaults.ReapplyInterval),
 		ReadyTimeout:    r.duration("ready-timeout", 0),
 	}
+
 	if order := r.order("apply-order"); order != nil {
 		p.ApplyOrder = *order
 	}
@@ -37,13 +38,19 @@ func PoliciesOf(obj *unstructured.Unstructured, prefix string, defaults Defaults
 	}
 	p.PurgeOrder = r.order("purge-order")
 	p.DependsOn = r.dependsOn()
+
 	p.StatusHints = r.hints("status-hint")
 	p.StatusHints.ReadyWhen = r.condition("ready-when")
 	p.StatusHints.FailedWhen = r.condition("failed-when")
 	p.DeleteFailed, p.StatusHints.RunsOnce = hookPolicies(obj)
 	if obj.GroupVersionKind().GroupKind() == object.JobKind {
+		// A Job that its manifest suspends counts as ready. One that another program suspends, such as a queue, does
+		// not.
 		p.StatusHints.Suspended, _, _ = unstructured.NestedBool(obj.Object, "spec", "suspend")
 	}
+
+	// A patch only sets fields in an object of somebody else. So it cannot say when that object is created or
+	// deleted.
 	isHook := p.StatusHints.RunsOnce
 	hasOwnLifecycle := p.Reconcile != ReconcileOnObjectChange || p.PurgeOrder != nil || isHook
 	if p.Update == UpdatePatch && hasOwnLifecycle {
@@ -53,7 +60,9 @@ func PoliciesOf(obj *unstructured.Unstructured, prefix string, defaults Defaults
 	return p, r.problems
 }
 
-func defaultUpdate(obj *unstructured.Unstructured, defaults Defaults) string {
+// defaultUpdatePolicy returns the update policy of an object without that annotation. The component's Recreate does
+// not apply to PVCs, PVs, Namespaces and CRDs, whose deletion loses data. Only their own annotation can ask for it.
+func defaultUpdatePolicy(obj *unstructured.Unstructured, defaults Defaults) string {
 	if defaults.Update == UpdateRecreate && loss.IsData(obj.GroupVersionKind().GroupKind()) {
 		return string(UpdateSSAOverride)
 	}
@@ -67,6 +76,7 @@ func hookPolicies(obj *unstructured.Unstructured) (deleteFailed, runsOnce bool) 
 	if annotations["helm.sh/hook"] == "" {
 		return false, false
 	}
+
 	for policy := range strings.SplitSeq(annotations["helm.sh/hook-delete-policy"], ",") {
 		deleteFailed = deleteFailed || strings.EqualFold(strings.TrimSpace(policy), "hook-failed")
 	}
@@ -101,6 +111,8 @@ const disableSubstitution = "disableSubstitution"
 // from manifests.
 var knownAnnotations = append(slices.Clone(settableAnnotations), "owner-id", "digest", "adopted", "stopped")
 
+// annotationReader reads the policy annotations of one object. Its methods take a name without the prefix, and accept
+// both the provider's prefix and that of component-operator. They collect invalid values in problems.
 type annotationReader struct {
 	annotations map[string]string
 	prefix      string
@@ -112,60 +124,68 @@ func (r *annotationReader) has(name string) bool {
 	return key != ""
 }
 
-// value returns the key and the value of an annotation. The key is empty if there is none. If an
-// object has the annotation under both prefixes, the values must agree.
+// value returns the key and the value of an annotation. The key is empty if there is none. If an object has the
+// annotation under both the provider's prefix and that of component-operator, the values must agree.
 func (r *annotationReader) value(name string) (key, value string) {
 	key, value = object.Annotation(r.annotations, r.prefix, name)
-	theirs := object.OperatorPrefix + "/" + name
-	if other, both := r.annotations[theirs]; both && !sameSpelling(value, other) {
+	operatorKey := object.OperatorPrefix + "/" + name
+	if other, both := r.annotations[operatorKey]; both && !sameExceptSpelling(value, other) {
 		r.problems = append(r.problems, fmt.Errorf("%s is %q, but %s is %q: remove one of them, or give both the same value", key, value,
-			theirs, other))
+			operatorKey, other))
 	}
 	return key, value
 }
 
-// sameSpelling reports whether two values are the same except for their spelling, such as
+// sameExceptSpelling reports whether two values are the same except for their spelling, such as
 // "if-unowned" and "IfUnowned".
-func sameSpelling(a, b string) bool {
-	plain := func(text string) string {
+func sameExceptSpelling(a, b string) bool {
+	normalize := func(text string) string {
 		if text == "" || !unicode.IsLetter(rune(text[0])) {
+			// A number keeps its hyphen: the orders -1 and 1 differ.
 			return text
 		}
 		return strings.ToLower(strings.ReplaceAll(text, "-", ""))
 	}
-	return plain(a) == plain(b)
+	return normalize(a) == normalize(b)
 }
 
-func (r *annotationReader) refuse(key, value, allowed string) {
+func (r *annotationReader) reportInvalid(key, value, allowed string) {
 	r.problems = append(r.problems, fmt.Errorf("%s: %q is not %s", key, value, allowed))
 }
 
+// policy returns the one of the allowed values that an annotation names, as "IfUnowned" or as "if-unowned", in any
+// letter case. It returns byDefault if the annotation is missing or invalid.
 func (r *annotationReader) policy(name string, allowed []string, byDefault string) string {
 	key, value := r.value(name)
 	if key == "" {
 		return byDefault
 	}
+
 	for _, candidate := range allowed {
-		if strings.EqualFold(value, candidate) || strings.EqualFold(value, kebab(candidate)) {
+		if strings.EqualFold(value, candidate) || strings.EqualFold(value, kebabCase(candidate)) {
 			return candidate
 		}
 	}
+
 	spelt := make([]string, len(allowed))
 	for i, candidate := range allowed {
-		spelt[i] = kebab(candidate)
+		spelt[i] = kebabCase(candidate)
 	}
-	r.refuse(key, value, "one of "+strings.Join(spelt, ", "))
+	r.reportInvalid(key, value, "one of "+strings.Join(spelt, ", "))
 	return byDefault
 }
 
+// order returns the number of a wave from an annotation such as apply-order. It returns nil if the annotation is
+// missing or invalid.
 func (r *annotationReader) order(name string) *int {
 	key, value := r.value(name)
 	if key == "" {
 		return nil
 	}
+
 	order, err := strconv.Atoi(value)
 	if err != nil || order < minOrder || order > maxOrder {
-		r.refuse(key, value, fmt.Sprintf("a whole number from %d to %d", minOrder, maxOrder))
+		r.reportInvalid(key, value, fmt.Sprintf("a whole number from %d to %d", minOrder, maxOrder))
 		return nil
 	}
 	return &order
@@ -181,9 +201,10 @@ func (r *annotationReader) duration(name string, byDefault time.Duration) time.D
 	if key == "" {
 		return byDefault
 	}
+
 	duration, err := time.ParseDuration(value)
 	if err != nil || duration <= 0 {
-		r.refuse(key, value, "a positive duration such as 10m or 1h30m")
+		r.reportInvalid(key, value, "a positive duration such as 10m or 1h30m")
 		return byDefault
 	}
 	return duration
@@ -194,6 +215,7 @@ func (r *annotationReader) hints(name string) status.Hints {
 	if key == "" {
 		return status.Hints{}
 	}
+
 	hints, err := status.ParseHints(value)
 	if err != nil {
 		r.problems = append(r.problems, fmt.Errorf("%s: %w", key, err))
@@ -201,13 +223,15 @@ func (r *annotationReader) hints(name string) status.Hints {
 	return hints
 }
 
-// condition returns the expression of an annotation that component-operator does not have.
+// condition returns the CEL expression of ready-when or failed-when. component-operator has no such annotations, so
+// only the provider's prefix counts.
 func (r *annotationReader) condition(name string) string {
 	key := r.prefix + "/" + name
 	text := r.annotations[key]
 	if text == "" {
 		return ""
 	}
+
 	if err := status.CheckReadyWhen(text); err != nil {
 		r.problems = append(r.problems, fmt.Errorf("%s: %w", key, err))
 	}
@@ -223,11 +247,13 @@ func (r *annotationReader) dependsOn() []object.ID {
 	if text == "" {
 		return nil
 	}
+
 	named, err := dependson.ParseDependencySet(text)
 	if err != nil {
 		r.problems = append(r.problems, fmt.Errorf("%s: %w; write GROUP/namespaces/NAMESPACE/KIND/NAME, or GROUP/KIND/NAME for an object "+
 			"without a namespace", DependsOnAnnotation, err))
 	}
+
 	var ids []object.ID
 	for _, found := range named {
 		id := object.ID{
@@ -243,8 +269,8 @@ func (r *annotationReader) dependsOn() []object.ID {
 	return ids
 }
 
-// kebab returns "if-unowned" for "IfUnowned".
-func kebab(pascal string) string {
+// kebabCase returns "if-unowned" for "IfUnowned".
+func kebabCase(pascal string) string {
 	var out strings.Builder
 	for i, r := range pascal {
 		if unicode.IsUpper(r) && i > 0 {

@@ -26,11 +26,13 @@ func BareAnnotations(annotations map[string]string, prefix string) []string {
 	return bare
 }
 
-// isValid reports whether a value has a meaning for an annotation.
+// isValid reports whether a value would be accepted for the annotation with a name, if that had the prefix.
 func isValid(prefix, name, value string) bool {
 	if name == disableSubstitution {
+		// This one turns off post-build variables. It is no policy, so PoliciesOf would accept any value.
 		return value == "true"
 	}
+
 	obj := &unstructured.Unstructured{}
 	obj.SetAnnotations(map[string]string{prefix + "/" + name: value})
 	_, problems := PoliciesOf(obj, prefix, Defaults{})

@@ -41,10 +41,14 @@ func (a Assignment) String() string { return fmt.Sprintf("%s[%d] (%q)", a.Attrib
 // backslashes and the braces of a list have to be escaped, so a backslash before them is intended.
 func (a Assignment) DropsBackslash() bool {
 	if a.Type == AssignLiteral {
+		// A literal value does not pass Helm's parser for --set.
 		return false
 	}
+
+	// Remove the intended escapes, and look for a backslash that remains. The pairs are those of strings.NewReplacer.
 	escapes := []string{`\\`, "", `\,`, ""}
 	if strings.HasPrefix(strings.TrimPrefix(a.Value, `\`), "{") {
+		// Helm only reads a value as a list, such as {a,b}, if it begins with a brace.
 		escapes = append(escapes, `\{`, "", `\}`, "")
 	}
 	return strings.Contains(strings.NewReplacer(escapes...).Replace(a.Value), `\`)

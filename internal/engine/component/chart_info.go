@@ -14,13 +14,15 @@ type ChartInfo struct {
 	Notes    string `json:"notes,omitempty"`
 }
 
-// Masked masks the lines of the notes that a rendering with other secret values does not have.
-// Terraform keeps the notes in its state, where write-only and generated values must not be.
+// Masked masks the lines of the notes that depend on a secret. other is from a rendering with other secret values, so
+// a line that both have is public. Terraform keeps the notes in its state, where write-only and generated values must
+// not be.
 func (c ChartInfo) Masked(other ChartInfo) ChartInfo {
 	public := map[string]bool{"": true}
 	for line := range strings.SplitSeq(other.Notes, "\n") {
 		public[line] = true
 	}
+
 	lines := strings.Split(c.Notes, "\n")
 	for i, line := range lines {
 		if !public[line] {

@@ -19,6 +19,7 @@ type Component struct {
 	Name      string
 	Content
 	Handling
+	// Hidden says which texts plans must not print.
 	Hidden Hidden
 
 	// Charts fetches the charts that the source refers to; nil if that is not allowed.
@@ -34,7 +35,8 @@ type Component struct {
 	// Pin is the revision that the reference in Source stands for; nil for a source that cannot
 	// change.
 	Pin *Pin
-	// Loose means that Pin was looked up in this plan, and that its reference can change.
+	// Loose means that Pin was looked up in this plan, and that its reference can move, like a branch or a range of
+	// versions.
 	Loose bool
 }
 
@@ -151,13 +153,14 @@ type Handling struct {
 	SkipDeleteHooks bool
 }
 
-// Digest returns a digest of source and inputs, for templates that print it. Secret inputs are not
-// part of it, because a digest would allow guessing them.
+// Digest returns a digest of source and inputs, for templates that print it. Secret inputs are not part of it,
+// because a digest would allow guessing them.
 func (c Component) Digest(source string) string {
 	parts := []any{source, c.Path, c.Namespace, c.Name, c.TargetNamespace, c.TargetName, c.Values}
 	for _, a := range c.Set {
 		parts = append(parts, a.Name, a.Value, a.Type)
 	}
+
 	text, _ := object.EncodeCanonical(parts)
 	sum := sha256.Sum256([]byte(text))
 	return hex.EncodeToString(sum[:])
@@ -212,7 +215,8 @@ func (c Component) DependencyNames() []string {
 	return names
 }
 
-// GoodStatus returns the status of the component after a successful apply.
+// GoodStatus returns the status of the component after a successful apply. A stopped component is Stopped, whatever
+// it waits for.
 func (c Component) GoodStatus() string {
 	switch {
 	case c.Stopped:

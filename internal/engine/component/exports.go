@@ -13,7 +13,7 @@ import (
 // Export is a field of a live object whose value others can use: the resource as an attribute, and
 // objects of later waves as a variable.
 type Export struct {
-	// Object is the id of the object, in one of its [Component.Spellings].
+	// Object is the ID of the object. That of a custom resource may lack the namespace; see [Component.Spellings].
 	Object string
 	// Field is a JSON pointer.
 	Field string
@@ -39,13 +39,16 @@ func CheckExport(name string, export Export) error {
 	if !exportName.MatchString(name) {
 		return fmt.Errorf("%q is not a valid name: use letters, digits and underscores, and do not begin with a digit", name)
 	}
+
 	id, err := object.ParseID(export.Object)
 	if err != nil {
 		return err
 	}
 	if id.GroupKind() == object.SecretKind {
-		return fmt.Errorf("%s is a Secret, and Terraform would store its value in state. Use secretKeyRef instead, or substitute_from in another component", export.Object)
+		return fmt.Errorf("%s is a Secret, and Terraform would store its value in state. Use secretKeyRef instead, or substitute_from in another component",
+			export.Object)
 	}
+
 	return jsonvalue.CheckPointer(export.Field)
 }
 

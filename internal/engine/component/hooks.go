@@ -33,13 +33,16 @@ func (w *Want) IsTemporary() bool { return w.Hook != nil && w.Hook.Temporary }
 // ServiceAccount of a Job.
 func (w *Want) ServesHooks() bool { return w.IsTemporary() && !w.IsTask() }
 
-// IsInstallTask reports whether an object is a Job or a Pod that runs as a hook, but not at upgrades.
+// IsInstallTask reports whether an object is a Job or a Pod that runs as a hook, but not at upgrades. Such a hook has
+// a reconcile policy that writes it only once.
 func (w *Want) IsInstallTask() bool {
 	return w.Hook != nil && w.IsTask() && w.Policies.Reconcile.WritesOnce()
 }
 
-// IsApplication reports whether an object is a lasting workload of the component itself.
+// IsApplication reports whether an object is a lasting workload of the component itself, such as its Deployment.
+// Jobs, Pods and hooks are not.
 func (w *Want) IsApplication() bool {
+	// The object may belong to somebody else if the component only patches it, or only creates it if it is absent.
 	mayBeOthers := w.IsPatch() || w.Policies.Reconcile == ReconcileIfAbsent
 	return object.ControlsPods(w.ID.GroupKind()) && !w.IsTask() && w.Hook == nil && !mayBeOthers
 }

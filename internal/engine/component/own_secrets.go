@@ -6,7 +6,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// OwnSecrets finds what looks like a secret in the component's own Secrets, before and after an apply.
+// OwnSecrets finds the values of the component's own Secrets in other texts, such as a password that a ConfigMap
+// repeats. It covers the values before and after an apply. A plan only knows the values that it renders, while the
+// refresh has read the live Secrets.
 type OwnSecrets struct {
 	// Texts finds the secrets whose values the plan knows.
 	Texts *redact.Redactor
@@ -21,22 +23,30 @@ type OwnSecrets struct {
 	Recognised map[string]bool
 }
 
-// Finds reports whether a text contains a secret. With nil, none does.
+// Finds reports whether a text contains a secret. o is nil for a component without such secrets.
 func (o *OwnSecrets) Finds(text string) bool {
 	return o != nil && (o.Fields[text] || o.Texts.Finds(text))
 }
 
-// Recognises reports whether the plan knows the former value with a keyed hash.
+// Recognises reports whether the plan knows the former value of a Secret's key, of which the state has only a keyed
+// hash.
 func (o *OwnSecrets) Recognises(hash string) bool { return o != nil && o.Recognised[hash] }
 
-// hidesWhole reports whether a text has a secret that spans lines, or whose line only the refresh has known.
+// hidesWhole reports whether a plan must hide all of a text, because it is not enough to mask the lines with a
+// secret.
 func (o *OwnSecrets) hidesWhole(text string) bool {
 	if o == nil {
 		return false
 	}
+
+	// The refresh may have found a secret that the plan does not know, such as a former password. The plan can only
+	// mask by line if it finds a secret in each line in which the refresh has.
 	lines := o.Lines[text]
 	isMissed := func(line string) bool { return !o.Texts.Finds(line) }
 	findsEachLine := len(lines) > 0 && !slices.ContainsFunc(lines, isMissed)
 	onlyRefreshKnows := o.Fields[text] && !findsEachLine
+
+	// The text may also repeat a value of several lines, or have a secret that is certain or reaches into another
+	// line.
 	return onlyRefreshKnows || o.Blocks.Finds(text) || !o.Texts.FindsOnlyGuessedLines(text)
 }

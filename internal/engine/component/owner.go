@@ -25,6 +25,7 @@ func OwnerWithID(id string) Owner { return Owner{ID: id, Hash: ownerHash(id)} }
 // ownerPrefix begins every owner id of this provider.
 const ownerPrefix = "terraform-provider-component/"
 
+// ownerHash returns the value of the owner label. The ID itself is too long for a label, and has slashes.
 func ownerHash(id string) string {
 	sum := sha256.Sum256([]byte(id))
 	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(sum[:]))
@@ -47,10 +48,13 @@ func (o LiveOwner) String() string {
 	rest, ours := strings.CutPrefix(o.ID, ownerPrefix)
 	switch {
 	case o.Controller != "":
+		// An owner reference takes precedence over the ownership label.
 		return "the controller of " + o.Controller
 	case o.ID == "", ours && o.Hash != ownerHash(o.ID):
+		// The annotation is missing, or names another component than the label, which is what counts.
 		return "another owner (label value " + o.Hash + ")"
 	case ours:
+		// rest is CLUSTER/NAMESPACE/NAME.
 		_, name, _ := strings.Cut(rest, "/")
 		return "component " + name + " (terraform-provider-component)"
 	default:

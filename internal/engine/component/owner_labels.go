@@ -31,12 +31,15 @@ func (m OwnerLabels) Put(want *Want, owner Owner) *unstructured.Unstructured {
 	if annotations == nil {
 		annotations = map[string]string{}
 	}
+
 	labels[m.Owner()] = owner.Hash
 	annotations[m.Owner()] = owner.ID
 	annotations[m.Digest()] = want.Digest
 	if want.Stopped {
-		annotations[m.stopped()] = want.Before
+		// The object itself keeps the value that the stop overwrites, such as its replicas, for the next start.
+		annotations[m.stoppedKey()] = want.Before
 	}
+
 	obj.SetLabels(labels)
 	obj.SetAnnotations(annotations)
 	return obj
@@ -61,7 +64,7 @@ func (m OwnerLabels) Adopt(obj *unstructured.Unstructured) {
 	if annotations == nil {
 		annotations = map[string]string{}
 	}
-	annotations[m.adopted()] = "true"
+	annotations[m.adoptedKey()] = "true"
 	obj.SetAnnotations(annotations)
 }
 
@@ -74,39 +77,42 @@ func (m OwnerLabels) SetDigest(obj *unstructured.Unstructured, digest string) {
 
 // IsAdopted reports whether an object is marked as adopted.
 func (m OwnerLabels) IsAdopted(obj metav1.Object) bool {
-	return obj.GetAnnotations()[m.adopted()] != ""
+	return obj.GetAnnotations()[m.adoptedKey()] != ""
 }
 
-// Stop marks an object of a stopped component with the value that its [Switch] had before.
+// Stop annotates an object of a stopped component with the value that the stop has overwritten, such as its replicas.
+// See [Switch].
 func (m OwnerLabels) Stop(obj *unstructured.Unstructured, before string) {
 	annotations := obj.GetAnnotations()
-	annotations[m.stopped()] = before
+	annotations[m.stoppedKey()] = before
 	obj.SetAnnotations(annotations)
 }
 
-// StoppedAt returns the value that the [Switch] of an object had before its component was stopped.
-// ok is false if the component runs.
+// StoppedAt returns the value that [OwnerLabels.Stop] has noted, such as the replicas before the stop. ok is false if
+// the object is not stopped.
 func (m OwnerLabels) StoppedAt(live metav1.Object) (before string, ok bool) {
-	before, ok = live.GetAnnotations()[m.stopped()]
+	before, ok = live.GetAnnotations()[m.stoppedKey()]
 	return before, ok
 }
 
-// SuspendRetention marks a stopped StatefulSet with the policy whenScaled that others have given it.
+// SuspendRetention annotates a stopped StatefulSet with the persistentVolumeClaimRetentionPolicy.whenScaled that
+// others have given it. A stop sets Retain, so that scaling to zero deletes no PVCs, and the start restores this
+// policy.
 func (m OwnerLabels) SuspendRetention(obj *unstructured.Unstructured, policy string) {
 	annotations := obj.GetAnnotations()
-	annotations[m.retention()] = policy
+	annotations[m.retentionKey()] = policy
 	obj.SetAnnotations(annotations)
 }
 
 // RetentionBefore returns the policy of [OwnerLabels.SuspendRetention]; empty if there is none.
 func (m OwnerLabels) RetentionBefore(live metav1.Object) string {
-	return live.GetAnnotations()[m.retention()]
+	return live.GetAnnotations()[m.retentionKey()]
 }
 
 // OfStop returns the keys of the annotations that a stop adds.
-func (m OwnerLabels) OfStop() []string { return []string{m.stopped(), m.retention()} }
+func (m OwnerLabels) OfStop() []string { return []string{m.stoppedKey(), m.retentionKey()} }
 
-// CopyStop gives an object the annotations that a stop has added to another one.
+// CopyStop gives an object the annotations that a stop has added to another one. Those that it already has stay.
 func (m OwnerLabels) CopyStop(from, to *unstructured.Unstructured) {
 	for _, key := range m.OfStop() {
 		if value, has := from.GetAnnotations()[key]; has {
@@ -124,6 +130,9 @@ func (m OwnerLabels) OwnerOf(live metav1.Object) LiveOwner {
 	if hash := live.GetLabels()[m.Owner()]; hash != "" {
 		return LiveOwner{Hash: hash, ID: live.GetAnnotations()[m.Owner()], Controller: controller}
 	}
+
+	// component-operator uses these keys, and so did earlier versions of this provider. HasFormer tells the two
+	// apart.
 	formerKey := formerOwnerLabels.Owner()
 	owner := LiveOwner{Hash: live.GetLabels()[formerKey], ID: live.GetAnnotations()[formerKey], Controller: controller}
 	if owner.ID != "" && !m.HasFormer(live) {
@@ -144,7 +153,7 @@ func controllerOf(live metav1.Object) string {
 
 // Keys returns the keys of all ownership labels and annotations.
 func (m OwnerLabels) Keys() (labels, annotations []string) {
-	return []string{m.Owner()}, []string{m.Owner(), m.Digest(), m.adopted(), m.stopped(), m.retention()}
+	return []string{m.Owner()}, []string{m.Owner(), m.Digest(), m.adoptedKey(), m.stoppedKey(), m.retentionKey()}
 }
 
 // Owner returns the key of the label and of the annotation that name the owner.
@@ -153,11 +162,11 @@ func (m OwnerLabels) Owner() string { return m.Prefix + "/owner-id" }
 // Digest returns the key of the annotation with the digest of the manifest.
 func (m OwnerLabels) Digest() string { return m.Prefix + "/digest" }
 
-// adopted returns the key of the annotation that marks adopted objects.
-func (m OwnerLabels) adopted() string { return m.Prefix + "/adopted" }
+// adoptedKey returns the key of the annotation that marks adopted objects.
+func (m OwnerLabels) adoptedKey() string { return m.Prefix + "/adopted" }
 
-// stopped returns the key of the annotation on objects of stopped components.
-func (m OwnerLabels) stopped() string { return m.Prefix + "/stopped" }
+// stoppedKey returns the key of the annotation on objects of stopped components.
+func (m OwnerLabels) stoppedKey() string { return m.Prefix + "/stopped" }
 
-// retention returns the key of the annotation that keeps the policy whenScaled during a stop.
-func (m OwnerLabels) retention() string { return m.Prefix + "/stopped-when-scaled" }
+// retentionKey returns the key of the annotation that keeps the policy whenScaled during a stop.
+func (m OwnerLabels) retentionKey() string { return m.Prefix + "/stopped-when-scaled" }

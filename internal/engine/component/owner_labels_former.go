@@ -13,7 +13,8 @@ import (
 // written for another reason, so an upgrade of the provider changes nothing in the cluster.
 var formerOwnerLabels = OwnerLabels{Prefix: object.OperatorPrefix}
 
-// HasFormer reports whether this provider has marked an object under its former prefix.
+// HasFormer reports whether this provider has marked an object under its former prefix. It is false if
+// annotation_prefix is that prefix, because those labels are then the current ones.
 func (m OwnerLabels) HasFormer(live metav1.Object) bool {
 	return m != formerOwnerLabels && strings.HasPrefix(live.GetAnnotations()[formerOwnerLabels.Owner()], ownerPrefix)
 }
@@ -25,8 +26,10 @@ func (m OwnerLabels) Selectors(owner Owner) []string {
 	if owner.Hash != "" {
 		value = "=" + owner.Hash
 	}
+
 	selectors := []string{m.Owner() + value}
 	if owner.HasFormerLabels && m != formerOwnerLabels {
+		// The second term leaves out objects that also have the current label.
 		selectors = append(selectors, formerOwnerLabels.Owner()+value+",!"+m.Owner())
 	}
 	return selectors

@@ -21,13 +21,15 @@ func IsPatch(obj *unstructured.Unstructured, prefix string) bool {
 // IsPatch reports whether the manifest is only a part of an object of somebody else.
 func (w *Want) IsPatch() bool { return w.Policies.Update == UpdatePatch }
 
-// PatchContent returns a copy of a manifest without the annotations for this provider, and without the
-// ignored fields.
+// PatchContent returns the fields that a manifest with the update policy patch sets in its object. That is a copy
+// without the annotations for this provider, and without the ignored fields.
 func PatchContent(manifest map[string]any, prefix string, ignored []string) map[string]any {
 	content, _ := jsonvalue.Without(manifest, ignored).(map[string]any)
 	metadata, _ := content["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
 	maps.DeleteFunc(annotations, func(key string, _ any) bool { return object.IsOurKey(key, prefix) || key == DependsOnAnnotation })
+
+	// An empty map sets no field, so it is no part of the patch.
 	for _, field := range []string{"annotations", "labels"} {
 		if entries, _ := metadata[field].(map[string]any); len(entries) == 0 {
 			delete(metadata, field)
@@ -45,6 +47,8 @@ func PatchManager(component string) string {
 	const limit = 128
 	name := patchManager + component
 	if len(name) > limit {
+		// Replace the end with "~" and eight digits of a hash, so that long names with the same beginning still
+		// differ.
 		sum := fmt.Sprintf("~%x", sha256.Sum256([]byte(component)))[:9]
 		name = name[:limit-len(sum)] + sum
 	}

@@ -137,7 +137,8 @@ var (
 // WritesOnce reports whether an object is never changed after it was created.
 func (p ReconcilePolicy) WritesOnce() bool { return p == ReconcileOnce || p == ReconcileIfAbsent }
 
-// Overrides reports whether an update takes over the fields of kubectl.
+// Overrides reports whether an update takes over the fields that were set with kubectl, and so removes those that the
+// manifest lacks.
 func (p UpdatePolicy) Overrides() bool {
 	return p == UpdateSSAOverride || p == UpdateRecreateIfImmutable
 }

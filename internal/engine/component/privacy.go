@@ -8,11 +8,11 @@ import (
 // Hidden says what plans do not print of a component, although its objects do not mask it. It affects
 // neither the objects nor the record.
 type Hidden struct {
-	// Texts finds secrets among the inputs of configuration and state; nil for none. It knows nothing
-	// else, because Terraform refuses details that differ when it plans again.
+	// Texts finds secrets among the inputs in the configuration and the state; nil for none. It knows nothing from
+	// the cluster, because Terraform refuses details that differ when it plans again.
 	Texts *redact.Redactor
-	// Variables finds the variables that the inputs have instead of a password; nil for none. They hide a text
-	// that is compared with the cluster, where somebody may have typed the password in their place.
+	// Variables finds placeholders such as ${PASSWORD} that the inputs have instead of a password; nil for none. They
+	// hide a text that is compared with the cluster, where somebody may have typed the password in their place.
 	Variables *redact.Redactor
 	// HelmValues finds the values of the Helm release that the plan takes over; nil for none.
 	HelmValues *redact.Redactor
@@ -22,7 +22,8 @@ type Hidden struct {
 	AllValues bool
 }
 
-// Privacy returns what plans do not print of the object with a key.
+// Privacy returns what plans do not print of the object with a key: its sensitive_fields, and each text with a
+// secret.
 func (c Component) Privacy(key string) diff.Privacy {
 	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(c.Spellings(key)...), NoValues: c.Hidden.AllValues}
 	if c.Hidden.Texts != nil || c.Hidden.HelmValues != nil || c.Hidden.Own != nil || c.Hidden.Variables != nil {
@@ -41,11 +42,12 @@ func (h Hidden) Finds(text string) bool {
 // FindsVariable reports whether a text contains one of [Hidden.Variables].
 func (h Hidden) FindsVariable(text string) bool { return h.Variables != nil && h.Variables.Finds(text) }
 
-// PrivacyByLine is like [Component.Privacy], but a secret that is only guessed hides just its own line of a text.
+// PrivacyByLine is like [Component.Privacy], but a secret that is only guessed hides just its own line of a text. A
+// guess is a value that the user has not marked as sensitive, but whose key is, for example, "password".
 func (c Component) PrivacyByLine(key string) diff.Privacy {
 	privacy := c.Privacy(key)
 	privacy.IsSecret = c.Hidden.hidesWhole
-	privacy.WithoutGuesses = c.Hidden.withoutGuesses
+	privacy.WithoutGuesses = c.Hidden.redactGuesses
 	return privacy
 }
 
@@ -54,11 +56,14 @@ func (h Hidden) hidesWhole(text string) bool {
 	if !h.Finds(text) {
 		return false
 	}
+
+	// Single lines are only enough for guesses that stay within a line. redactGuesses does not mask values of Helm.
 	isHelmValue := h.HelmValues != nil && h.HelmValues.Finds(text)
 	return isHelmValue || !h.Texts.FindsOnlyGuessedLines(text) || h.Own.hidesWhole(text)
 }
 
-func (h Hidden) withoutGuesses(text string) string {
+// redactGuesses masks the secrets in a text that [Hidden.hidesWhole] does not hide as a whole.
+func (h Hidden) redactGuesses(text string) string {
 	if h.Texts != nil {
 		text = h.Texts.Redact(text)
 	}

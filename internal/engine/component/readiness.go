@@ -27,21 +27,23 @@ func (r Readiness) For(kind schema.GroupKind) status.ProviderRules {
 		return ok && pattern.Matches(kind)
 	}
 	return status.ProviderRules{
-		ReadyWhen:   combined(r.ReadyWhen, "&&", matches),
-		FailedWhen:  combined(r.FailedWhen, "||", matches),
+		ReadyWhen:   joinMatching(r.ReadyWhen, "&&", matches),
+		FailedWhen:  joinMatching(r.FailedWhen, "||", matches),
 		KstatusOnly: r.KstatusOnly,
 	}
 }
 
-// combined joins the expressions whose patterns match with an operator of CEL.
-func combined(expressions map[string]string, operator string, matches func(pattern string) bool) string {
+// joinMatching joins the expressions whose patterns match with an operator of CEL, in the order of the patterns.
+func joinMatching(expressions map[string]string, operator string, matches func(pattern string) bool) string {
 	var matching []string
 	for _, pattern := range slices.Sorted(maps.Keys(expressions)) {
 		if matches(pattern) {
 			matching = append(matching, expressions[pattern])
 		}
 	}
+
 	if len(matching) < 2 {
+		// No expression gives an empty text, and a single one needs no parentheses.
 		return strings.Join(matching, "")
 	}
 	return "(" + strings.Join(matching, ") "+operator+" (") + ")"
@@ -49,6 +51,7 @@ func combined(expressions map[string]string, operator string, matches func(patte
 
 // CheckKindCondition reports what is wrong with a pattern of kinds or an expression.
 func CheckKindCondition(pattern, expression string) error {
+	// A slash means that the user has written the ID of an object or an apiVersion, which would never match.
 	if _, ok := ParseTypePattern(pattern); !ok || strings.Contains(pattern, "/") {
 		return fmt.Errorf("%q is not a pattern for kinds, such as Certificate.cert-manager.io or *.example.com", pattern)
 	}

@@ -42,7 +42,7 @@ func TestStoppedFieldsAreNotIgnored(t *testing.T) {
 		"/spec/*/b":                 {"/spec/*/b"},
 		"/spec/template/selector/*": nil,
 	} {
-		if diff := cmp.Diff(want, without(content, []string{pattern}, "/spec/template/selector")); diff != "" {
+		if diff := cmp.Diff(want, excludeField(content, []string{pattern}, "/spec/template/selector")); diff != "" {
 			t.Errorf("%s: %s", pattern, diff)
 		}
 	}

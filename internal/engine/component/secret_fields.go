@@ -1,7 +1,7 @@
 package component
 
-// SecretFields has the JSON pointers to the secret values of an object as its keys. Ask its methods: the value is
-// false for an ordinary secret.
+// SecretFields has the JSON pointers to the secret values of an object as its keys. The value is true for a
+// write-only secret, and false for an ordinary one. So use [SecretFields.Has] to ask whether a field is secret.
 type SecretFields map[string]bool
 
 // Has reports whether a field is secret.

@@ -15,6 +15,9 @@ type TypePattern struct{ kind, group string }
 func ParseTypePattern(text string) (pattern TypePattern, ok bool) {
 	kind, group, _ := strings.Cut(text, ".")
 	suffix := strings.TrimPrefix(group, "*")
+
+	// A wildcard must be the whole kind, the whole group, or the beginning of the group before a dot. So
+	// "*.example.com" is a valid group, but "*example.com" and "a.*.com" are not.
 	wildcardLacksDot := group != suffix && suffix != "" && !strings.HasPrefix(suffix, ".")
 	invalidGroup := strings.Contains(suffix, "*") || wildcardLacksDot || strings.HasSuffix(text, ".")
 	invalidKind := kind == "" || (kind != "*" && strings.ContainsAny(kind, "*/ "))

@@ -6,7 +6,7 @@ import "slices"
 // by its position here, whichever objects an apply changes.
 type Waves []int
 
-// With returns the waves with one for an apply-order.
+// With returns the waves including one for an apply-order. It does not change w.
 func (w Waves) With(order int) Waves {
 	at, found := slices.BinarySearch(w, order)
 	if found {
@@ -17,6 +17,7 @@ func (w Waves) With(order int) Waves {
 
 // Number returns the position of the last wave up to an apply-order, from 1. It is 0 if all waves are later.
 func (w Waves) Number(order int) int {
+	// The index at which order+1 would be inserted is the number of waves up to order.
 	number, _ := slices.BinarySearch(w, order+1)
 	return number
 }

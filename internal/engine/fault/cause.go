@@ -20,8 +20,8 @@ type Culprit struct {
 // String returns a line such as "Deployment shop: CrashLoopBackOff".
 func (c Culprit) String() string { return c.ID.Kind + " " + c.ID.Name + ": " + c.Reason }
 
-// Cause returns the line that explains a failure when the log of its run is gone. Without a reason
-// from Kubernetes, it is the [Headline].
+// Cause returns one line that explains a failure, for those who no longer have the output of its run. Without a
+// reason from Kubernetes, it consists of the titles of the problems; see [Headline].
 func Cause(err error) string {
 	if culprit := culpritOf(err); culprit.Reason != "" {
 		return culprit.String()
@@ -35,16 +35,19 @@ func culpritOf(err error) Culprit {
 		if notReady, ok := errors.AsType[*NotReadyError](problem); ok && notReady.Culprit.Reason != "" {
 			return notReady.Culprit
 		}
+
+		// Otherwise, the API server may have refused a request about an object.
 		reason := apierrors.ReasonForError(problem)
-		if about, ok := errors.AsType[*ObjectError](problem); ok && slices.Contains(refusals, reason) {
-			return Culprit{ID: about.ID, Reason: string(reason)}
+		if objectErr, ok := errors.AsType[*ObjectError](problem); ok && slices.Contains(serverReasons, reason) {
+			return Culprit{ID: objectErr.ID, Reason: string(reason)}
 		}
 	}
 	return Culprit{}
 }
 
-// refusals are reasons of the API server itself. A webhook can put any text into that field.
-var refusals = []metav1.StatusReason{
+// serverReasons are the reasons that the API server itself gives. Others are not kept, because a webhook can put any
+// text into that field.
+var serverReasons = []metav1.StatusReason{
 	metav1.StatusReasonInvalid, metav1.StatusReasonForbidden, metav1.StatusReasonBadRequest, metav1.StatusReasonConflict,
 	metav1.StatusReasonAlreadyExists, metav1.StatusReasonNotFound, metav1.StatusReasonRequestEntityTooLarge,
 	metav1.StatusReasonInternalError, metav1.StatusReasonServiceUnavailable, metav1.StatusReasonTimeout,

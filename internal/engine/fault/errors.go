@@ -23,7 +23,8 @@ type ObjectError struct {
 	Advice string
 	// Patches are the patch blocks that Advice announces, for one post_build block.
 	Patches []string
-	// related are the problems in other words that have the same advice; see [ObjectError.Absorb].
+	// related are problems of other objects with another text, but the same title and advice; see
+	// [ObjectError.Absorb].
 	related []ObjectError
 }
 
@@ -33,6 +34,7 @@ func (e *ObjectError) Error() string {
 	for _, other := range e.related {
 		text.WriteString("\n\n" + other.statement())
 	}
+
 	if e.Advice != "" {
 		text.WriteString("\n\n" + e.Advice)
 	}

@@ -1,6 +1,7 @@
 package fault
 
-// FluxAdvice explains the danger of a HelmRelease that still exists. It prints no command, because a parent would undo it.
+// FluxAdvice explains the danger of a HelmRelease that still exists. It suggests no command to suspend it, because a
+// Kustomization that manages the HelmRelease would undo that.
 func FluxAdvice(helmRelease string) string {
 	return "Flux still manages the release through the " + helmRelease + ", and would install it again after a takeover. " +
 		"Deleting that HelmRelease then runs the delete hooks, and deletes the objects, including PVCs and their volumes. " +

@@ -12,20 +12,22 @@ func Interrupted(ctx context.Context) error {
 	return interrupted(ctx, "The provider has recorded the completed changes. Run the same command again to continue.")
 }
 
-func interrupted(ctx context.Context, resume string) error {
+// interrupted returns an error that says why a context has ended: another run has taken the component's Lease, a
+// timeout has passed, or the user has pressed Ctrl-C. outcome tells the user what has become of the work.
+func interrupted(ctx context.Context, outcome string) error {
 	if errors.Is(context.Cause(ctx), ErrLostLease) {
 		return ComponentErrorf("Another run is changing the component",
 			"This run did not respond for some time, and %w. Run terraform plan again when the other run is over.", ErrLostLease)
 	}
 	if IsOutOfTime(ctx) {
-		return ComponentErrorf("The operation took too long", "The operation exceeded its limit in the timeouts block. %s", resume)
+		return ComponentErrorf("The operation took too long", "The operation exceeded its limit in the timeouts block. %s", outcome)
 	}
-	return ComponentErrorf("The operation was interrupted", "The run was cancelled. %s", resume)
+	return ComponentErrorf("The operation was interrupted", "The run was cancelled. %s", outcome)
 }
 
 // OrInterrupted returns err, or the error of [Interrupted] if err only says that the context has ended.
 func OrInterrupted(ctx context.Context, err error) error {
-	if endedBy(ctx, err) {
+	if isCausedByContext(ctx, err) {
 		return Interrupted(ctx)
 	}
 	return err
@@ -33,13 +35,15 @@ func OrInterrupted(ctx context.Context, err error) error {
 
 // OrInterruptedBeforeChanges is like [OrInterrupted], for an operation that has not changed an object yet.
 func OrInterruptedBeforeChanges(ctx context.Context, err error) error {
-	if endedBy(ctx, err) {
+	if isCausedByContext(ctx, err) {
 		return interrupted(ctx, "No object was changed.")
 	}
 	return err
 }
 
-func endedBy(ctx context.Context, err error) bool {
+// isCausedByContext reports whether err only says that ctx has ended. The same error of a single request that has
+// timed out does not count while ctx is alive.
+func isCausedByContext(ctx context.Context, err error) bool {
 	return ctx.Err() != nil && (errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded))
 }
 
@@ -56,8 +60,8 @@ func IsOutOfTime(ctx context.Context) bool {
 // The time that an operation has to explain what it waited for. After Ctrl-C, an impatient user may
 // press it again, and then Terraform loses the new state.
 const (
-	afterTimeout = 5 * time.Second
-	afterCancel  = 2 * time.Second
+	explainAfterTimeout = 5 * time.Second
+	explainAfterCancel  = 2 * time.Second
 )
 
 // Explained returns the error of [Interrupted], followed by what the operation was waiting for. explain
@@ -66,9 +70,10 @@ func Explained(ctx context.Context, explain func(context.Context) error) error {
 	if errors.Is(context.Cause(ctx), ErrLostLease) {
 		return Interrupted(ctx)
 	}
-	limit := afterCancel
+
+	limit := explainAfterCancel
 	if IsOutOfTime(ctx) {
-		limit = afterTimeout
+		limit = explainAfterTimeout
 	}
 	brief, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
 	defer cancel()
@@ -79,7 +84,7 @@ func Explained(ctx context.Context, explain func(context.Context) error) error {
 // those that only say that the context has ended.
 func InterruptedAt(ctx context.Context, problems ...error) error {
 	return Explained(ctx, func(context.Context) error {
-		isInterruption := func(err error) bool { return endedBy(ctx, err) }
+		isInterruption := func(err error) bool { return isCausedByContext(ctx, err) }
 		return errors.Join(slices.DeleteFunc(slices.Clone(problems), isInterruption)...)
 	})
 }

@@ -2,8 +2,8 @@ package fault
 
 import "strings"
 
-// ended returns a text that ends with a period, so that another sentence can follow.
-func ended(text string) string {
+// withPeriod returns a text that ends with a period, so that another sentence can follow.
+func withPeriod(text string) string {
 	text = strings.TrimRight(text, " \n")
 	if strings.HasSuffix(text, ".") {
 		return text

@@ -14,21 +14,25 @@ func (e *ObjectError) Absorb(other *ObjectError) bool {
 	if e.Title != other.Title || e.Advice != other.Advice {
 		return false
 	}
-	same := e.withWording(other.wording())
+
+	same := e.findByWording(other.wording())
 	switch {
 	case same != nil:
+		// The error already says this about another object, so it only gets more names.
 		same.Others = slices.Concat(same.Others, []string{other.ID.String()}, other.Others)
 	case e.Advice == "":
+		// The texts differ, and there is no advice to share.
 		return false
 	default:
+		// The texts differ, so both are printed, followed by their common advice.
 		e.related = append(e.related, *other)
 	}
 	e.Patches = slices.Concat(e.Patches, other.Patches)
 	return true
 }
 
-// withWording returns the part of an error that has a wording; nil if there is none.
-func (e *ObjectError) withWording(wording string) *ObjectError {
+// findByWording returns e or that one of its related problems which has a wording; nil if there is none.
+func (e *ObjectError) findByWording(wording string) *ObjectError {
 	if e.wording() == wording {
 		return e
 	}
@@ -40,11 +44,12 @@ func (e *ObjectError) withWording(wording string) *ObjectError {
 	return nil
 }
 
-// wording returns what an error says about its object, without the name where the API server has put it.
+// wording returns what an error says about its object, without the object's name. So two objects with the same
+// problem have the same wording. It removes the name from phrases such as `"web" is invalid` and `/web; `.
 func (e *ObjectError) wording() string {
 	name := regexp.QuoteMeta(strings.ToValidUTF8(e.ID.Name, ""))
-	own := regexp.MustCompile(`"` + name + `" is |/` + name + `; `)
-	return own.ReplaceAllString(e.Err.Error(), "") + strings.Join(e.Lines, "\n")
+	ownName := regexp.MustCompile(`"` + name + `" is |/` + name + `; `)
+	return ownName.ReplaceAllString(e.Err.Error(), "") + strings.Join(e.Lines, "\n")
 }
 
 // othersLimit is high, because the user may have to edit each object that an error names.
@@ -57,20 +62,23 @@ func (e *ObjectError) statement() string {
 		text += ", from " + e.Origin.String()
 	}
 	text += ": " + e.Err.Error()
+
 	space := " "
 	if len(e.Lines) > 0 {
 		text = text + ":\n  " + strings.Join(e.Lines, "\n  ")
 		space = "\n"
 	} else {
-		text = ended(text)
+		text = withPeriod(text)
 	}
+
 	if len(e.Others) > 0 {
 		text += space + "The same is true of " + phrase.FirstOf(e.Others, othersLimit) + "."
 	}
 	return text
 }
 
-// PostBuild returns the block with some patches. Its lines begin with a space, so that Terraform does not wrap them.
+// PostBuild returns a post_build block with the given patches, for the user to copy. Its lines begin with spaces, so
+// that Terraform does not wrap them.
 func PostBuild(patches []string) string {
 	lines := phrase.Indented("     ", strings.Split(strings.Join(patches, "\n"), "\n"))
 	return "   post_build {\n" + strings.Join(lines, "\n") + "\n   }\n\n" +

@@ -30,10 +30,11 @@ type Operator struct {
 
 // Await waits until a running apply has ended, and all objects are ready.
 func (o Operator) Await(ctx context.Context) error {
-	s := o.Access.AsProvider()
+	asProvider := o.Access.AsProvider()
 	started := o.Access.Now()
+	// The narrator turns each snapshot of the rollout into lines about what has changed since the previous one.
 	var narrator follow.Narrator
-	last, err := follow.Watch(ctx, s, o.Record, o.Timeout, follow.Observer{
+	last, err := follow.Watch(ctx, asProvider, o.Record, o.Timeout, follow.Observer{
 		Changed: func(now *follow.Snapshot) {
 			for _, line := range narrator.Lines(now) {
 				o.Say(line)
@@ -42,38 +43,41 @@ func (o Operator) Await(ctx context.Context) error {
 		Logged: func(line follow.LogLine) { o.Say(line.String()) },
 	})
 	if ctx.Err() != nil {
-		return interrupted("The rollout continues in the cluster.")
+		return interruptedError("The rollout continues in the cluster.")
 	}
 	if err != nil {
 		return err
 	}
-	return withLogAdvice(last.Err(ctx, s.Now().Sub(started)), last.HidesLogs())
+
+	// last.Err is nil if the component is ready.
+	return withLogAdvice(last.Err(ctx, asProvider.Now().Sub(started)), last.HidesLogs())
 }
 
-// skippedWarning returns a warning if the component is suspended or stopped. An error would fail the apply
-// that has done so, if that triggers the action.
-func (o Operator) skippedWarning(omitted string) []fault.Warning {
+// skippedWarning returns a warning if the component is suspended or stopped, and nil otherwise. outcome says what the
+// action leaves out. It is no error, because the apply that stops the component may itself trigger the action, and
+// would then fail.
+func (o Operator) skippedWarning(outcome string) []fault.Warning {
 	if reason := o.Record.Reason; reason == record.StatusSuspended || reason == component.StatusStopped {
 		return []fault.Warning{{
 			Title: "Component " + o.Record.Identity(o.Access).String() + " is " + strings.ToLower(reason),
-			Lines: []string{" " + omitted},
+			Lines: []string{" " + outcome},
 		}}
 	}
 	return nil
 }
 
-// hiddenLogs says why there are no logs.
-const hiddenLogs = "Logs are hidden, because this run does not know the secret inputs or lookups of the component. " +
+// hiddenLogsAdvice says why there are no logs.
+const hiddenLogsAdvice = "Logs are hidden, because this run does not know the secret inputs or lookups of the component. " +
 	"To show them anyway, set show_logs = true."
 
 // withLogAdvice adds a remark about hidden logs to an error about objects that are not ready.
 func withLogAdvice(err error, hidden bool) error {
 	if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok && hidden {
-		notReady.Lines = append(notReady.Lines, "", " "+hiddenLogs)
+		notReady.Lines = append(notReady.Lines, "", " "+hiddenLogsAdvice)
 	}
 	return err
 }
 
-func interrupted(result string) error {
+func interruptedError(result string) error {
 	return fault.ComponentErrorf("The operation was interrupted", "The run was cancelled. %s", result)
 }

@@ -33,7 +33,7 @@ func TestWorkloadsToRestart(t *testing.T) {
 		"StatefulSet.apps/*/*": "db",
 		"*/*/web */*/job":      `No workload of component a/shop matches "*/*/job". It has these: Deployment.apps/a/web, StatefulSet.apps/a/db.`,
 	} {
-		items, err := workloadsOf(shop, rec, strings.Fields(patterns))
+		items, err := selectWorkloads(shop, rec, strings.Fields(patterns))
 		var got []string
 		for _, item := range items {
 			got = append(got, item.ID.Name)
@@ -58,7 +58,7 @@ func TestObstaclesToARestart(t *testing.T) {
 		"its manifest sets": {`{"` + restartedAt + `":"then"}`, nil},
 		"":                  {"{}", content{"paused": false}},
 	} {
-		got := obstacle(record.Item{Planned: c.planned}, &unstructured.Unstructured{Object: content{"spec": c.spec}})
+		got := whyNotRestartable(record.Item{Planned: c.planned}, &unstructured.Unstructured{Object: content{"spec": c.spec}})
 		if !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("got %q, want %q", got, want)
 		}
@@ -73,7 +73,7 @@ func TestFindingASecret(t *testing.T) {
 		"tls":          "Set secret to one of these: Secret/a/tls, Secret/b/tls.",
 		"settings":     `Component a/shop has no Secret "settings". It has these: Secret/a/login, Secret/a/tls, Secret/b/tls.`,
 	} {
-		item, err := secretOf(shop, rec, name)
+		item, err := findSecret(shop, rec, name)
 		if err != nil && err.Error() != want || err == nil && item.Key != want {
 			t.Errorf("%s: got %v, %v; want %s", name, item, err, want)
 		}

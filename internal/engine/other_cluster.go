@@ -14,7 +14,9 @@ import (
 
 // otherClusterError returns the error about a component that was applied to another cluster, according to the state.
 // The clusters are given by their IDs. outcome is a sentence such as "Nothing was deleted."
-func otherClusterError(access *session.Access, id component.Identity, clusterInState, currentCluster, outcome string) error {
+func otherClusterError(
+	access *session.Access, id component.Identity, clusterInState, currentCluster, outcome string,
+) error {
 	advice := "Point the provider to the previous cluster. " +
 		"If that cluster no longer exists, or to move the component, set allow_cluster_change = true for one apply only. " +
 		"The provider then creates all objects in the new cluster, and leaves those in the previous cluster."

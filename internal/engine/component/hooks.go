@@ -10,8 +10,11 @@ import (
 // name and kind.
 func CompareHooks(a, b *Want) int {
 	return cmp.Or(
-		cmp.Compare(a.Policies.ApplyOrder, b.Policies.ApplyOrder), cmp.Compare(a.Hook.Weight, b.Hook.Weight),
-		cmp.Compare(a.ID.Name, b.ID.Name), cmp.Compare(a.Hook.KindRank, b.Hook.KindRank), cmp.Compare(a.ID.Kind, b.ID.Kind),
+		cmp.Compare(a.Policies.ApplyOrder, b.Policies.ApplyOrder),
+		cmp.Compare(a.Hook.Weight, b.Hook.Weight),
+		cmp.Compare(a.ID.Name, b.ID.Name),
+		cmp.Compare(a.Hook.KindRank, b.Hook.KindRank),
+		cmp.Compare(a.ID.Kind, b.ID.Kind),
 	)
 }
 

@@ -27,7 +27,9 @@ func PatchContent(manifest map[string]any, prefix string, ignored []string) map[
 	content, _ := jsonvalue.Without(manifest, ignored).(map[string]any)
 	metadata, _ := content["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
-	maps.DeleteFunc(annotations, func(key string, _ any) bool { return object.IsOurKey(key, prefix) || key == DependsOnAnnotation })
+	maps.DeleteFunc(annotations, func(key string, _ any) bool {
+		return object.IsOurKey(key, prefix) || key == DependsOnAnnotation
+	})
 
 	// An empty map sets no field, so it is no part of the patch.
 	for _, field := range []string{"annotations", "labels"} {

@@ -20,7 +20,10 @@ func (r Rendered) WithAutoscalers(namespace string) *Rendered {
 	r.Wants = slices.Clone(r.Wants)
 	for i, want := range r.Wants {
 		// A patch is never created, so it would never set an ignored field.
-		if !targets[placedIn(want.ID, namespace)] || want.Hook != nil || want.IsPatch() || object.HasNoReplicas(want.Object.Object) {
+		if !targets[placedIn(want.ID, namespace)] || want.Hook != nil {
+			continue
+		}
+		if want.IsPatch() || object.HasNoReplicas(want.Object.Object) {
 			continue
 		}
 		scaled := *want
@@ -45,11 +48,13 @@ func (s Set) noteUnknownTargets(namespace string) {
 			continue
 		}
 		target := placedIn(object.ScaleTarget(autoscaler.ID, autoscaler.Object.Object), namespace)
-		if slices.ContainsFunc(s.Rendered.Wants, func(want *component.Want) bool { return placedIn(want.ID, namespace) == target }) {
+		isTarget := func(want *component.Want) bool { return placedIn(want.ID, namespace) == target }
+		if slices.ContainsFunc(s.Rendered.Wants, isTarget) {
 			continue
 		}
 		for _, want := range s.Rendered.Wants {
-			if _, set := jsonvalue.ValueAt(want.Object.Object, object.Replicas); set && want.ID.GroupKind() == target.GroupKind() && want.Hook == nil {
+			_, hasReplicas := jsonvalue.ValueAt(want.Object.Object, object.Replicas)
+			if hasReplicas && want.ID.GroupKind() == target.GroupKind() && want.Hook == nil {
 				s.UsesUnknown[want.Key] = true
 			}
 		}

@@ -33,7 +33,8 @@ func (m *renderCache) get(component, key string, apis []string) *Rendered {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, entry := range m.entries[component] {
-		if r := entry.rendered; entry.key == key && key != "" && r.Asked.SameIn(apis, r.Input.Release.APIVersions) {
+		r := entry.rendered
+		if entry.key == key && key != "" && r.Asked.SameIn(apis, r.Input.Release.APIVersions) {
 			return r
 		}
 	}
@@ -53,7 +54,9 @@ func (m *renderCache) put(component, key string, rendered *Rendered) {
 
 // renderKey identifies what the objects and their policies depend on, except for the API versions of a cluster.
 // It is empty if that cannot be encoded.
-func renderKey(files component.Artifact, in sandbox.Input, c component.Component, release ReleaseState, readsCluster bool) string {
+func renderKey(
+	files component.Artifact, in sandbox.Input, c component.Component, release ReleaseState, readsCluster bool,
+) string {
 	content := c.Content
 	in.Files.FS = nil
 	content.Source = nil // The artifact identifies both.
@@ -61,7 +64,8 @@ func renderKey(files component.Artifact, in sandbox.Input, c component.Component
 	in.Release.APIVersions = nil
 	sent, unsent := in.Digest()
 	text, err := object.EncodeCanonical([]any{
-		files, sent, content, readsCluster, seesDefaultAPIs, release.Renewal != nil, release.Alone, len(release.Held) > 0,
+		files, sent, content, readsCluster, seesDefaultAPIs,
+		release.Renewal != nil, release.Alone, len(release.Held) > 0,
 	})
 	if errors.Join(unsent, err) != nil {
 		return ""

@@ -109,12 +109,14 @@ func (v *clusterView) expect(out *spec.Output, namespace string) bool {
 	for _, manifest := range out.Manifests {
 		id := placedIn(manifest.ID(), namespace)
 		found, asked := v.answers[id]
-		if !asked || found != nil || v.expected[id] != nil || !isStorage(id) {
+		missed := asked && found == nil
+		if !missed || v.expected[id] != nil || !isStorage(id) {
 			continue
 		}
 		content := manifest.Object.DeepCopy()
 		content.SetNamespace(id.Namespace)
-		v.expected[id], some = content.Object, true
+		v.expected[id] = content.Object
+		some = true
 	}
 	return some
 }

@@ -72,21 +72,25 @@ func exportProblems(c component.Component, wants []*component.Want, prefix strin
 			continue
 		}
 		if c.PostBuild != nil {
-			if _, twice := c.PostBuild.Substitute[name]; twice || slices.Contains(c.Unresolved, name) {
+			_, twice := c.PostBuild.Substitute[name]
+			if twice || slices.Contains(c.Unresolved, name) {
 				refuse(errors.New("post_build.substitute has a variable with the same name. Rename one of them"))
 			}
 		}
 		i := slices.IndexFunc(wants, export.IsOf)
 		if i < 0 {
 			refuse(fmt.Errorf("the component has no object %s%s. To export a value of an object that the component does not manage, add "+
-				"the object to the manifests with the annotation %s/reconcile-policy: never", export.Object, keysOfKind(export.Object, wants), prefix))
+				"the object to the manifests with the annotation %s/reconcile-policy: never",
+				export.Object, keysOfKind(export.Object, wants), prefix))
 			continue
 		}
+		exportOrder := wants[i].Policies.ApplyOrder
 		for _, want := range wants {
-			if slices.Contains(want.Reads, name) && want.Policies.ApplyOrder <= wants[i].Policies.ApplyOrder {
+			if slices.Contains(want.Reads, name) && want.Policies.ApplyOrder <= exportOrder {
 				problems = append(problems, orderError(want,
 					fmt.Sprintf("it reads ${%s}, which is only known after the wave of %s (apply-order %d). Increase its apply-order",
-						name, export.Object, wants[i].Policies.ApplyOrder), annotate(prefix+"/apply-order", wants[i].Policies.ApplyOrder+1)))
+						name, export.Object, exportOrder),
+					annotate(prefix+"/apply-order", exportOrder+1)))
 			}
 		}
 	}

@@ -18,7 +18,8 @@ import (
 func chooseFields(s *session.Access, c component.Component, want *component.Want) {
 	want.Ignored = slices.Concat(c.IgnoreFields.Of(want.Key), s.IgnoredMetadata(want.Object))
 	ignoreNewly(want, c.IgnoreFields.Of(want.Aliases...)...)
-	for _, pattern := range append(c.SensitiveFields.Of(want.Spellings()...), postbuild.SecretHashPointer(s.Options.AnnotationPrefix)) {
+	secretHash := postbuild.SecretHashPointer(s.Options.AnnotationPrefix)
+	for _, pattern := range append(c.SensitiveFields.Of(want.Spellings()...), secretHash) {
 		for _, pointer := range jsonvalue.Expand(want.Object.Object, pattern) {
 			want.Secrets.Add(pointer)
 			value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
@@ -31,7 +32,8 @@ func chooseFields(s *session.Access, c component.Component, want *component.Want
 func ignoreNewly(want *component.Want, patterns ...string) {
 	for _, pattern := range patterns {
 		if !slices.Contains(want.Ignored, pattern) {
-			want.Ignored, want.NewlyIgnored = append(slices.Clip(want.Ignored), pattern), append(slices.Clip(want.NewlyIgnored), pattern)
+			want.Ignored = append(slices.Clip(want.Ignored), pattern)
+			want.NewlyIgnored = append(slices.Clip(want.NewlyIgnored), pattern)
 		}
 	}
 }
@@ -42,10 +44,15 @@ func fieldNotes(c component.Component, wants []*component.Want) []string {
 	for _, attribute := range []struct {
 		name     string
 		patterns iter.Seq[string]
-	}{{"ignore_fields", maps.Keys(c.IgnoreFields)}, {"sensitive_fields", maps.Keys(c.SensitiveFields)}, {"ready_when", maps.Keys(c.ReadyWhen)},
-		{"failed_when", maps.Keys(c.FailedWhen)}} {
+	}{
+		{"ignore_fields", maps.Keys(c.IgnoreFields)},
+		{"sensitive_fields", maps.Keys(c.SensitiveFields)},
+		{"ready_when", maps.Keys(c.ReadyWhen)},
+		{"failed_when", maps.Keys(c.FailedWhen)},
+	} {
 		for _, pattern := range unused(attribute.patterns, wants) {
-			notes = append(notes, fmt.Sprintf("%s: no object matches %q%s", attribute.name, pattern, keysOfKind(pattern, wants)))
+			notes = append(notes,
+				fmt.Sprintf("%s: no object matches %q%s", attribute.name, pattern, keysOfKind(pattern, wants)))
 		}
 	}
 	return notes
@@ -55,7 +62,8 @@ func fieldNotes(c component.Component, wants []*component.Want) []string {
 func unused(patterns iter.Seq[string], wants []*component.Want) []string {
 	var unused []string
 	for _, pattern := range slices.Sorted(patterns) {
-		if !slices.ContainsFunc(wants, func(want *component.Want) bool { return component.MatchesID(pattern, want.Spellings()...) }) {
+		matches := func(want *component.Want) bool { return component.MatchesID(pattern, want.Spellings()...) }
+		if !slices.ContainsFunc(wants, matches) {
 			unused = append(unused, pattern)
 		}
 	}

@@ -43,14 +43,18 @@ func (f *Future) over(ask lookup.Func) lookup.Func {
 			return nil, err
 		}
 		answer := f.Effects.Answer(q, present)
+		isList := q.Name == ""
+		isNew := !isList && present == nil && answer != nil
 		f.Matches = append(f.Matches, f.Effects.Matches(q)...)
-		f.FoundNew = f.FoundNew || q.Name != "" && present == nil && answer != nil
-		if q.Name == "" || answer == nil {
+		f.FoundNew = f.FoundNew || isNew
+		if isList || answer == nil {
 			f.Missed = append(f.Missed, q)
 		}
-		if q.Name != "" && slices.Contains(f.Assumed, q) {
+		if !isList && slices.Contains(f.Assumed, q) {
 			return map[string]any{
-				"apiVersion": q.APIVersion, "kind": q.Kind, "metadata": map[string]any{"name": q.Name, "namespace": q.Namespace},
+				"apiVersion": q.APIVersion,
+				"kind":       q.Kind,
+				"metadata":   map[string]any{"name": q.Name, "namespace": q.Namespace},
 			}, nil
 		}
 		return answer, nil
@@ -71,7 +75,8 @@ func (r *Rendered) Differences(other *Rendered) (added, changed []string) {
 		was := before[key]
 		is := after[key]
 		counts := func(pointer string) bool {
-			return !slices.Contains(was.NondeterministicFields, pointer) || !slices.Contains(is.NondeterministicFields, pointer)
+			return !slices.Contains(was.NondeterministicFields, pointer) ||
+				!slices.Contains(is.NondeterministicFields, pointer)
 		}
 		if is == nil || slices.ContainsFunc(jsonvalue.Differences(was.Object.Object, is.Object.Object), counts) {
 			changed = append(changed, key)

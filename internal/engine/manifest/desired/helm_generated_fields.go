@@ -53,8 +53,10 @@ func (s *Set) keepLive(taken []generated.Pair, unchanged bool) (helmGenerated []
 		}
 		pair.Rendered = want.Object
 		fields, rest := pair.Keep(s.Rendered.Generated, want.NondeterministicFields, unchanged)
-		pairs, others[pair.Key] = append(pairs, pair), rest
-		helmGenerated, differences = append(helmGenerated, fields...), append(differences, pair.Differences(fields)...)
+		pairs = append(pairs, pair)
+		others[pair.Key] = rest
+		helmGenerated = append(helmGenerated, fields...)
+		differences = append(differences, pair.Differences(fields)...)
 	}
 	for _, pair := range pairs {
 		fields, lost := pair.KeepRepeated(others[pair.Key], differences)
@@ -100,13 +102,15 @@ func (req Request) recordedFields(rendered *Rendered) (active, ended []component
 	regenerated := map[string]bool{}
 	for _, field := range req.Record.HelmGeneratedFields {
 		for pattern, mark := range req.Component.Regenerate {
-			if req.Record.Regenerated[pattern] != mark && component.MatchesID(pattern, req.Component.Spellings(field.Object)...) {
+			isNewRequest := req.Record.Regenerated[pattern] != mark
+			if isNewRequest && component.MatchesID(pattern, req.Component.Spellings(field.Object)...) {
 				regenerated[field.Text] = true
 			}
 		}
 	}
 	for _, field := range req.Record.HelmGeneratedFields {
-		if want := rendered.find(field.Object); want != nil && (regenerated[field.Text] || generated.Locate(field, want.Object) == "") {
+		want := rendered.find(field.Object)
+		if want != nil && (regenerated[field.Text] || generated.Locate(field, want.Object) == "") {
 			ended = append(ended, field)
 		} else {
 			active = append(active, field)
@@ -123,8 +127,9 @@ func (req Request) withHelmGeneratedCertificates(ids []string, rendered *Rendere
 	}
 	stored := generated.Certificates(req.Record.Generated)
 	_, ended := req.recordedFields(rendered)
-	if slices.ContainsFunc(ended, generated.HoldsCertificate) || len(generated.Certificates(rendered.Generated)) > len(stored) ||
-		slices.ContainsFunc(ids, func(id string) bool { return slices.Contains(stored, id) }) {
+	givesUpCertificate := slices.ContainsFunc(ended, generated.HoldsCertificate)
+	renewsCertificate := slices.ContainsFunc(ids, func(id string) bool { return slices.Contains(stored, id) })
+	if givesUpCertificate || len(generated.Certificates(rendered.Generated)) > len(stored) || renewsCertificate {
 		return append(ids, stored...)
 	}
 	return ids
@@ -147,7 +152,8 @@ func (r Rendered) withHelmGeneratedTexts(helmGenerated []component.HelmGenerated
 		}
 		want.Object = want.Object.DeepCopy()
 		jsonvalue.SetValueAt(want.Object.Object, pointer, field.Text)
-		want.NondeterministicFields = slices.DeleteFunc(slices.Clone(want.NondeterministicFields), func(other string) bool { return other == pointer })
+		want.NondeterministicFields = slices.DeleteFunc(slices.Clone(want.NondeterministicFields),
+			func(other string) bool { return other == pointer })
 		if len(want.NondeterministicFields) == 0 {
 			want.Nondeterministic = ""
 		}

@@ -16,7 +16,8 @@ import (
 
 // InputOf returns what [Renderer.Build] sends to the sandbox first. It renders nothing.
 func (r *Renderer) InputOf(ctx context.Context, req Request) (sandbox.Input, error) {
-	input, _, err := r.encryptedInput(ctx, req.Component, req.Inputs, req.recordedRelease(), inputs.Lookup(ctx, r.Inputs.Access))
+	ownLookup := inputs.Lookup(ctx, r.Inputs.Access)
+	input, _, err := r.encryptedInput(ctx, req.Component, req.Inputs, req.recordedRelease(), ownLookup)
 	if err != nil {
 		return input, err
 	}
@@ -66,7 +67,11 @@ func (r *Renderer) encryptedInput(
 			SourceDigest:   cmp.Or(artifact.ArchiveDigest, artifact.Digest),
 			SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
 		},
-		Secrets:          spec.Secrets{Sensitive: in.Sensitive, Alternatives: in.Alternatives, OnlyNamesShown: release.OnlyNamesShown},
+		Secrets: spec.Secrets{
+			Sensitive:      in.Sensitive,
+			Alternatives:   in.Alternatives,
+			OnlyNamesShown: release.OnlyNamesShown,
+		},
 		Values:           in.Values,
 		Lookup:           r.Inputs.Lookups(ctx, c, own),
 		AnnotationPrefix: s.Options.AnnotationPrefix,
@@ -84,7 +89,9 @@ func (r *Renderer) encryptedInput(
 	return sandbox.Input{Input: input, PostBuild: inputs.PostBuildOf(s, c, in), Source: artifact.URL}, artifact, nil
 }
 
-func (r *Renderer) decrypted(ctx context.Context, c component.Component, in *inputs.Set, input sandbox.Input) (_ sandbox.Input, err error) {
+func (r *Renderer) decrypted(
+	ctx context.Context, c component.Component, in *inputs.Set, input sandbox.Input,
+) (_ sandbox.Input, err error) {
 	input.Files.FS, input.Secrets.Decrypted, err = inputs.Decrypt(ctx, r.Inputs.Access, c, in, input.Files.FS)
 	return input, fault.SourceErrors(err)
 }

@@ -20,7 +20,11 @@ type managedTypes struct {
 }
 
 func managedTypesOf(manifests []object.Manifest, additional []string) managedTypes {
-	brought := managedTypes{declared: crd.DefinedTypes(manifests), aggregated: map[schema.GroupVersion]bool{}, patterns: component.ParseTypePatterns(additional)}
+	brought := managedTypes{
+		declared:   crd.DefinedTypes(manifests),
+		aggregated: map[schema.GroupVersion]bool{},
+		patterns:   component.ParseTypePatterns(additional),
+	}
 	for _, manifest := range manifests {
 		if manifest.Object.GroupVersionKind().GroupKind() == object.APIServiceKind {
 			brought.aggregated[servedByAPIService(manifest.Object)] = true

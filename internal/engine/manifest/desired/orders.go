@@ -19,28 +19,33 @@ func orderViolations(wants []*component.Want, prefix string) []error {
 		if root := cascadeRootKey(want); root != "" {
 			cascadeRoots[root] = want
 			if want.Policies.PurgeOrder != nil {
-				problems = append(problems, orderError(want, "a Namespace, CustomResourceDefinition or APIService cannot have a purge-order",
+				problems = append(problems, orderError(want,
+					"a Namespace, CustomResourceDefinition or APIService cannot have a purge-order",
 					"Remove the annotation "+prefix+"/purge-order."))
 			}
 		}
 	}
 	for _, want := range wants {
 		for _, key := range []string{
-			"ns/" + want.ID.Namespace, "type/" + want.ID.GroupKind().String(), "types/" + want.Object.GroupVersionKind().GroupVersion().String(),
+			"ns/" + want.ID.Namespace,
+			"type/" + want.ID.GroupKind().String(),
+			"types/" + want.Object.GroupVersionKind().GroupVersion().String(),
 		} {
 			root := cascadeRoots[key]
 			if root == nil || root == want {
 				continue
 			}
 			if want.Policies.ApplyOrder < root.Policies.ApplyOrder {
-				problems = append(problems, orderError(want, fmt.Sprintf("its apply-order %d is lower than that of %s (%d), which must exist first",
-					want.Policies.ApplyOrder, root.ID, root.Policies.ApplyOrder), annotate(prefix+"/apply-order", root.Policies.ApplyOrder)))
+				problems = append(problems, orderError(want,
+					fmt.Sprintf("its apply-order %d is lower than that of %s (%d), which must exist first",
+						want.Policies.ApplyOrder, root.ID, root.Policies.ApplyOrder),
+					annotate(prefix+"/apply-order", root.Policies.ApplyOrder)))
 			}
 			if want.Policies.DeleteOrder > root.Policies.DeleteOrder {
-				problems = append(problems,
-					orderError(want, fmt.Sprintf("its delete-order %d is higher than that of %s (%d), whose deletion would also delete it",
+				problems = append(problems, orderError(want,
+					fmt.Sprintf("its delete-order %d is higher than that of %s (%d), whose deletion would also delete it",
 						want.Policies.DeleteOrder, root.ID, root.Policies.DeleteOrder),
-						annotate(prefix+"/delete-order", root.Policies.DeleteOrder)))
+					annotate(prefix+"/delete-order", root.Policies.DeleteOrder)))
 			}
 		}
 	}
@@ -62,7 +67,13 @@ func cascadeRootKey(want *component.Want) string {
 }
 
 func orderError(want *component.Want, text, advice string) error {
-	return &fault.ObjectError{ID: want.ID, Origin: want.Origin, Title: "Invalid order", Err: errors.New(text), Advice: advice}
+	return &fault.ObjectError{
+		ID:     want.ID,
+		Origin: want.Origin,
+		Title:  "Invalid order",
+		Err:    errors.New(text),
+		Advice: advice,
+	}
 }
 
 func annotate(name string, order int) string {

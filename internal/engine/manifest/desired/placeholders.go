@@ -16,7 +16,9 @@ import (
 var placeholders = [][2]string{{"unresolved", "notyetresolved"}, {"11111", "2222222"}}
 
 // renderWithPlaceholder renders the component with one value for all unknown variables.
-func (r *Renderer) renderWithPlaceholder(ctx context.Context, c component.Component, release ReleaseState, value string) (*Rendered, error) {
+func (r *Renderer) renderWithPlaceholder(
+	ctx context.Context, c component.Component, release ReleaseState, value string,
+) (*Rendered, error) {
 	c = resolvedWith(c, value)
 	in, err := r.Inputs.Read(ctx, c)
 	if err != nil {

@@ -15,9 +15,11 @@ func (s Set) Placements(namespace string) map[object.ID]object.ID {
 	}
 	for _, want := range s.Rendered.Wants {
 		placed := want.ID
+		placed.Namespace = cmp.Or(want.ID.Namespace, namespace)
+		ids[placed] = want.ID
 		bare := want.ID
-		placed.Namespace, bare.Namespace = cmp.Or(want.ID.Namespace, namespace), ""
-		ids[placed], ids[bare] = want.ID, want.ID
+		bare.Namespace = ""
+		ids[bare] = want.ID
 	}
 	return ids
 }

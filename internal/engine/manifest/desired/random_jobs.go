@@ -27,7 +27,7 @@ func (s *selfLookups) randomJobs(ctx context.Context, out *spec.Output) []object
 	// Certificates stay, because they are slow to generate.
 	other := s.in
 	other.Secrets.Alternatives = nil
-	other.Generated = generated.Without(out.Generated, without(out.Generated, generated.Certificates(out.Generated)))
+	other.Generated = only(out.Generated, generated.Certificates(out.Generated))
 	again, err := sandbox.Render(ctx, other)
 	if err != nil || again == nil {
 		return nil

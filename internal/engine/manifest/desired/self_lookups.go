@@ -72,7 +72,8 @@ func (s *selfLookups) render(ctx context.Context, renewal *Renewal) (*spec.Outpu
 		rendered := len(second.Manifests)
 		addMissing(second, first)
 		for i := rendered; i < len(second.Manifests); i++ {
-			second.Manifests[i].UnlessExists = s.view.expects(placedIn(second.Manifests[i].ID(), s.in.Release.Namespace))
+			id := placedIn(second.Manifests[i].ID(), s.in.Release.Namespace)
+			second.Manifests[i].UnlessExists = s.view.expects(id)
 		}
 		if len(generated.Without(first.Generated, s.in.Generated)) > 0 {
 			markNondeterministic(second, first)
@@ -113,7 +114,8 @@ func (s *selfLookups) keepExisting(ctx context.Context, out *spec.Output, renewa
 		return !slices.Contains(ids, placedIn(manifest.ID(), s.in.Release.Namespace))
 	})
 	for i, manifest := range without.Manifests {
-		if _, renewed := cmp.Or(renewal, &Renewal{}).Fields[placedIn(manifest.ID(), s.in.Release.Namespace)]; renewed {
+		id := placedIn(manifest.ID(), s.in.Release.Namespace)
+		if _, renewed := cmp.Or(renewal, &Renewal{}).Fields[id]; renewed {
 			continue
 		}
 		without.Manifests[i].UnlessExists = true
@@ -155,7 +157,12 @@ func (s *selfLookups) renew(ctx context.Context, renewal *Renewal) error {
 			fields = generated.FieldsOf(fresh, manifest.Object)
 		}
 		if renewed {
-			query := lookup.Query{APIVersion: manifest.Object.GetAPIVersion(), Kind: id.Kind, Namespace: id.Namespace, Name: id.Name}
+			query := lookup.Query{
+				APIVersion: manifest.Object.GetAPIVersion(),
+				Kind:       id.Kind,
+				Namespace:  id.Namespace,
+				Name:       id.Name,
+			}
 			if _, err := s.view.lookup(query); err != nil {
 				return err
 			}
@@ -242,18 +249,24 @@ func markNondeterministic(out, first *spec.Output) {
 	maps.Copy(out.Nondeterministic, first.Nondeterministic)
 	maps.Copy(out.NondeterministicFields, first.NondeterministicFields)
 	for id, pointers := range spec.Differences(out, first) {
-		out.Nondeterministic[id], out.NondeterministicFields[id] = cmp.Or(out.Nondeterministic[id], component.NondeterministicContent), jsonvalue.Union(out.NondeterministicFields[id], pointers)
+		out.Nondeterministic[id] = cmp.Or(out.Nondeterministic[id], component.NondeterministicContent)
+		out.NondeterministicFields[id] = jsonvalue.Union(out.NondeterministicFields[id], pointers)
 	}
 }
 
 // ownerOf returns a function that reports whether a live object belongs to a component. That includes
 // the objects of its Helm release, and those that its predecessor has left to it.
-func ownerOf(ctx context.Context, s *session.Access, c component.Component, release ReleaseState) func(*unstructured.Unstructured) bool {
+func ownerOf(
+	ctx context.Context, s *session.Access, c component.Component, release ReleaseState,
+) func(*unstructured.Unstructured) bool {
 	return func(live *unstructured.Unstructured) bool {
 		if s.Cluster == nil {
 			return false
 		}
-		if s.OwnerLabels().IsDisowned(live) || slices.Contains(release.Held, object.IDOf(live)) || release.Creates && isLeftOver(s, c, live) {
+		if s.OwnerLabels().IsDisowned(live) || slices.Contains(release.Held, object.IDOf(live)) {
+			return true
+		}
+		if release.Creates && isLeftOver(s, c, live) {
 			return true
 		}
 		id, err := s.ProviderCluster().ID(ctx)
@@ -262,7 +275,9 @@ func ownerOf(ctx context.Context, s *session.Access, c component.Component, rele
 }
 
 // isOwned reports whether a live object is known to belong to an owner. rec is nil if the owner has no record.
-func isOwned(ctx context.Context, s *session.Access, owner component.Owner, rec *record.Record, live *unstructured.Unstructured) bool {
+func isOwned(
+	ctx context.Context, s *session.Access, owner component.Owner, rec *record.Record, live *unstructured.Unstructured,
+) bool {
 	var item *record.Item
 	if rec != nil {
 		item = rec.Find(object.IDOf(live))
@@ -276,8 +291,13 @@ func isOwned(ctx context.Context, s *session.Access, owner component.Owner, rec 
 func isLeftOver(s *session.Access, c component.Component, live *unstructured.Unstructured) bool {
 	annotations := live.GetAnnotations()
 	release := annotations["meta.helm.sh/release-name"]
-	return annotations["helm.sh/resource-policy"] == "keep" && (release == "" || release == c.ReleaseName()) &&
-		s.OwnerLabels().OwnerOf(live).Hash == "" && c.Defaults.Adoption != component.AdoptNever
+	isKept := annotations["helm.sh/resource-policy"] == "keep"
+	ofOtherRelease := release != "" && release != c.ReleaseName()
+	if !isKept || ofOtherRelease {
+		return false
+	}
+	hasNoOwner := s.OwnerLabels().OwnerOf(live).Hash == ""
+	return hasNoOwner && c.Defaults.Adoption != component.AdoptNever
 }
 
 // NondeterministicSince returns the rendering with Nondeterministic set on the objects that differ from those of an
@@ -290,12 +310,14 @@ func (r Rendered) NondeterministicSince(before *Rendered) *Rendered {
 	r.Wants = slices.Clone(r.Wants)
 	for i, want := range r.Wants {
 		marked := *want
-		if was := known[want.Key]; was == nil || was.Nondeterministic == component.NondeterministicIdentity {
+		was := known[want.Key]
+		if was == nil || was.Nondeterministic == component.NondeterministicIdentity {
 			marked.Nondeterministic = component.NondeterministicIdentity
 			marked.NondeterministicFields = []string{"/metadata/name"}
 		} else {
 			changed := jsonvalue.Differences(want.Object.Object, was.Object.Object)
-			if fields := jsonvalue.Union(want.NondeterministicFields, was.NondeterministicFields, changed); len(fields) > 0 {
+			fields := jsonvalue.Union(want.NondeterministicFields, was.NondeterministicFields, changed)
+			if len(fields) > 0 {
 				marked.Nondeterministic = cmp.Or(want.Nondeterministic, component.NondeterministicContent)
 				marked.NondeterministicFields = fields
 			}

@@ -35,7 +35,8 @@ func Await(ctx context.Context, s *session.Access, c component.Component, step f
 		}
 		if !slices.Equal(absent, told) {
 			told = absent
-			s.Sink(c.Identity()).Emit(waiting, progress.Waiting("for %s, which does not exist yet", phrase.Listed(absent)))
+			s.Sink(c.Identity()).Emit(waiting,
+				progress.Waiting("for %s, which does not exist yet", phrase.Listed(absent)))
 		}
 		select {
 		case <-waiting.Done():

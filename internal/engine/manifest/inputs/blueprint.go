@@ -29,10 +29,12 @@ func (r *Reader) pinBlueprint(
 			return c, nil
 		}
 	}
-	if c.Sticky && rec != nil && isStillSticky(r.Access, c.ReadyTimeout, rec) && rec.Blueprint != nil &&
-		rec.Blueprint.Namespace == pinned.Namespace && rec.Blueprint.Name == pinned.Name {
-		pinned.Digest = rec.Blueprint.Digest
-		return c, nil
+	if c.Sticky && rec != nil && isStillSticky(r.Access, c.ReadyTimeout, rec) {
+		used := rec.Blueprint
+		if used != nil && used.Namespace == pinned.Namespace && used.Name == pinned.Name {
+			pinned.Digest = used.Digest
+			return c, nil
+		}
 	}
 	current, err := r.Blueprints.CurrentVersion(ctx, pinned)
 	if err != nil {
@@ -55,7 +57,12 @@ func (r *Reader) sourceOf(ctx context.Context, c component.Component) (source.So
 	if err != nil {
 		return nil, err
 	}
-	version := source.Blueprint{Name: ref.String(), Version: record.VersionName(ref.Name, ref.Digest), Digest: ref.Digest, Files: files}
+	version := source.Blueprint{
+		Name:    ref.String(),
+		Version: record.VersionName(ref.Name, ref.Digest),
+		Digest:  ref.Digest,
+		Files:   files,
+	}
 	if c.Pin != nil {
 		version.OperatorRevision = c.Pin.Revision
 	}

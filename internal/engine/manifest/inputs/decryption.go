@@ -33,7 +33,9 @@ func readKeys(ctx context.Context, s *session.Access, c component.Component, in 
 }
 
 // Decrypt returns the files of a source in decrypted form, with the texts that must not be printed.
-func Decrypt(ctx context.Context, s *session.Access, c component.Component, in *Set, source fs.FS) (fs.FS, []string, error) {
+func Decrypt(
+	ctx context.Context, s *session.Access, c component.Component, in *Set, source fs.FS,
+) (fs.FS, []string, error) {
 	if c.Decryption == nil {
 		return source, nil, nil
 	}

@@ -24,7 +24,9 @@ type form struct {
 // same on every machine. Earlier versions of the provider have stored the digests of the exact one.
 type forms []form
 
-func formsOf(ctx context.Context, c component.Component, in *Set, whole *source.Artifact, exact *source.Selection) forms {
+func formsOf(
+	ctx context.Context, c component.Component, in *Set, whole *source.Artifact, exact *source.Selection,
+) forms {
 	input := spec.Input{Files: spec.Files{FS: exact.FS, Path: c.Path}, Values: in.Values}
 	isFile := tree.New(input.Files).IsFile()
 	formOf := func(selection *source.Selection) form {
@@ -36,7 +38,8 @@ func formsOf(ctx context.Context, c component.Component, in *Set, whole *source.
 	}
 	all := forms{formOf(exact)}
 	// The cluster stores the files of a blueprint, under their exact digest.
-	if isBlueprint := whole.Digest != "" && !whole.Inline; isBlueprint || exact.IsPortable() {
+	isBlueprint := whole.Digest != "" && !whole.Inline
+	if isBlueprint || exact.IsPortable() {
 		return all
 	}
 	if c.Decryption != nil {
@@ -54,7 +57,7 @@ type usesWithValues struct {
 
 // IsOnlyParsed implements [source.FileUses].
 func (u usesWithValues) IsOnlyParsed(name string) bool {
-	return u.FileUses.IsOnlyParsed(name) || slices.Contains(u.valuesFiles, name) && !u.IsNamed(name)
+	return u.FileUses.IsOnlyParsed(name) || (slices.Contains(u.valuesFiles, name) && !u.IsNamed(name))
 }
 
 // with returns the files that a digest stands for; nil if it is that of other files.
@@ -77,7 +80,8 @@ func (all forms) with(digest string) fs.FS {
 func (all forms) preferring(applied string, asWhole bool) (files fs.FS, digest string) {
 	if applied != "" {
 		// For such a source, the digest of a selection would hide a change of the other files.
-		if files := all.with(applied); files != nil && (!asWhole || all.isWhole(applied)) {
+		files := all.with(applied)
+		if files != nil && (!asWhole || all.isWhole(applied)) {
 			return files, applied
 		}
 	}

@@ -29,7 +29,8 @@ func withoutEncrypted(value, encrypted any) any {
 	case map[string]any:
 		kept := map[string]any{}
 		for key, item := range v {
-			if rest := withoutEncrypted(item, jsonvalue.At(encrypted, key)); rest != nil || item == nil {
+			rest := withoutEncrypted(item, jsonvalue.At(encrypted, key))
+			if rest != nil || item == nil {
 				kept[key] = rest
 			}
 		}

@@ -37,7 +37,8 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	}
 	forms := formsOf(ctx, c, in, whole, selection)
 	used := *whole
-	used.Notes = slices.Concat(whole.Notes, plain.SkippedTemplates(tree.New(spec.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline})))
+	wholeTree := tree.New(spec.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline})
+	used.Notes = slices.Concat(whole.Notes, plain.SkippedTemplates(wholeTree))
 	used.FS, used.Digest = forms.preferring(applied, whole.Digest != "")
 	if want := c.SourceDigest; want != "" && forms.with(want) == nil {
 		return nil, unexpected(whole.URL, "source_digest", want, used.Digest)
@@ -117,5 +118,9 @@ func packagedChart(whole *source.Artifact) *source.Artifact {
 }
 
 func unexpected(url, attribute, want, is string) error {
-	return &fault.InputError{Field: attribute, Err: fmt.Errorf("%s is at %s, but %s expects %s. To update the component, change %[3]s", url, is, attribute, want)}
+	return &fault.InputError{
+		Field: attribute,
+		Err: fmt.Errorf("%s is at %s, but %s expects %s. To update the component, change %[3]s",
+			url, is, attribute, want),
+	}
 }

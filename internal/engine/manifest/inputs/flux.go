@@ -84,7 +84,9 @@ func (f FluxSource) Load(ctx context.Context) (*source.Artifact, error) {
 }
 
 // connected returns the source with the access that it needs if it is in the cluster.
-func (r *Reader) connected(from source.Source, component component.Identity, readyTimeout time.Duration) source.Source {
+func (r *Reader) connected(
+	from source.Source, component component.Identity, readyTimeout time.Duration,
+) source.Source {
 	if flux, ok := from.(FluxSource); ok {
 		flux.access = r.Access.AsProvider()
 		flux.cache = r.Cache
@@ -155,7 +157,9 @@ func (f FluxSource) served(ctx context.Context) (object.Type, error) {
 }
 
 // await returns the object when its controller has finished, or when the time is over.
-func (f FluxSource) await(ctx context.Context, live *unstructured.Unstructured, served object.Type) (*unstructured.Unstructured, error) {
+func (f FluxSource) await(
+	ctx context.Context, live *unstructured.Unstructured, served object.Type,
+) (*unstructured.Unstructured, error) {
 	if fluxStatus(live).State != status.InProgress {
 		return live, nil
 	}

@@ -70,7 +70,8 @@ func lookupObject(ctx context.Context, s *session.Access, q lookup.Query) (map[s
 	if q.Name == "" {
 		return lookupList(ctx, s, served, q.Namespace)
 	}
-	live, err := s.Get(ctx, served, object.ID{Group: served.GVK.Group, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name})
+	id := object.ID{Group: served.GVK.Group, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name}
+	live, err := s.Get(ctx, served, id)
 	if err != nil || live == nil {
 		return nil, err
 	}
@@ -88,7 +89,11 @@ func lookupList(ctx context.Context, s *session.Access, served object.Type, name
 		noteLookedUp(s, &list[i])
 		items[i] = list[i].Object
 	}
-	return map[string]any{"apiVersion": served.GVK.GroupVersion().String(), "kind": served.GVK.Kind + "List", "items": items}, nil
+	return map[string]any{
+		"apiVersion": served.GVK.GroupVersion().String(),
+		"kind":       served.GVK.Kind + "List",
+		"items":      items,
+	}, nil
 }
 
 // noteLookedUp keeps the data of a Secret out of all messages. Charts look up their own Secrets to keep a

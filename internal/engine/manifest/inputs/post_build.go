@@ -23,11 +23,16 @@ func PostBuildOf(s *session.Access, c component.Component, in *Set) *sandbox.Pos
 		return nil
 	}
 	changes := postbuild.Spec{Variables: in.Variables, Patches: c.PostBuild.Patches, Images: c.PostBuild.Images}
-	changes.ExpectsVariables, changes.Exports = len(c.PostBuild.SubstituteFrom) > 0, slices.Sorted(maps.Keys(c.Export))
+	changes.ExpectsVariables = len(c.PostBuild.SubstituteFrom) > 0
+	changes.Exports = slices.Sorted(maps.Keys(c.Export))
 	if c.PostBuild.ConfigHash {
 		changes.ConfigHash = &postbuild.ConfigHash{Namespace: c.ObjectNamespace(), Exports: changes.Exports}
 	}
-	return &sandbox.PostBuild{Spec: changes, Options: postbuild.Options{AnnotationPrefix: s.Options.AnnotationPrefix}, Hidden: in.hiddenVariables}
+	return &sandbox.PostBuild{
+		Spec:    changes,
+		Options: postbuild.Options{AnnotationPrefix: s.Options.AnnotationPrefix},
+		Hidden:  in.hiddenVariables,
+	}
 }
 
 // readVariables reads the variables of the post-build. It skips entries with names that no text can
@@ -51,7 +56,8 @@ func readVariables(ctx context.Context, s *session.Access, c component.Component
 			if !variableName.MatchString(name) {
 				continue
 			}
-			in.Variables[name], in.hiddenVariables[name] = string(content), string(content)
+			in.Variables[name] = string(content)
+			in.hiddenVariables[name] = string(content)
 			delete(secrets, name)
 			if ref.Kind == object.SecretKind.Kind {
 				in.hiddenVariables[name] = sensitive.Placeholder(string(content)).(string)
@@ -60,19 +66,22 @@ func readVariables(ctx context.Context, s *session.Access, c component.Component
 		}
 	}
 	for name, value := range c.PostBuild.Substitute {
-		in.Variables[name], in.hiddenVariables[name] = value, value
+		in.Variables[name] = value
+		in.hiddenVariables[name] = value
 		delete(secrets, name)
 	}
 	if len(in.Variables) > 0 {
 		// Exported values replace their names later.
 		for name := range c.Export {
 			if _, twice := in.Variables[name]; !twice {
-				in.Variables[name], in.hiddenVariables[name] = "${"+name+"}", "${"+name+"}"
+				in.Variables[name] = "${" + name + "}"
+				in.hiddenVariables[name] = "${" + name + "}"
 			}
 		}
 	}
 	if len(secrets) > 0 {
-		in.Sensitive = jsonvalue.Merge(in.Sensitive, map[string]any{"post_build." + component.SubstituteFromInput: secrets})
+		in.Sensitive = jsonvalue.Merge(in.Sensitive,
+			map[string]any{"post_build." + component.SubstituteFromInput: secrets})
 		in.hideVariables()
 	}
 	return errors.Join(problems...)

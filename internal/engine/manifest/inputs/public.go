@@ -16,7 +16,8 @@ func (in *Set) PublicValues(secrets *redact.Redactor) map[string]any {
 	redacted := secrets.Values(in.public)
 	for at, leaf := range jsonvalue.Leaves(in.public) {
 		pointer := at.Pointer()
-		if used, _ := jsonvalue.ValueAt(in.Values, pointer); leaf != nil && !reflect.DeepEqual(used, leaf) {
+		used, _ := jsonvalue.ValueAt(in.Values, pointer)
+		if leaf != nil && !reflect.DeepEqual(used, leaf) {
 			jsonvalue.SetValueAt(redacted, pointer, redact.Redacted)
 		}
 	}

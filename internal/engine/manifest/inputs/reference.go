@@ -15,7 +15,9 @@ import (
 
 // ReadReference reads the data of a Secret or ConfigMap. It returns nil if the object is optional
 // and missing.
-func ReadReference(ctx context.Context, s *session.Access, field string, ref component.Reference) (map[string][]byte, error) {
+func ReadReference(
+	ctx context.Context, s *session.Access, field string, ref component.Reference,
+) (map[string][]byte, error) {
 	if s.Cluster == nil {
 		return nil, &fault.MissingInputError{
 			Field: field,

@@ -20,7 +20,8 @@ func (in *Set) RefuseStale(c component.Component, base record.Baseline) error {
 	}
 	var changed []string
 	for name, hash := range in.Hashes(base.Record.Key) {
-		if before := base.Prior.Private.Reads[name]; before != "" && before != hash {
+		before := base.Prior.Private.Reads[name]
+		if before != "" && before != hash {
 			changed = append(changed, name)
 		}
 	}

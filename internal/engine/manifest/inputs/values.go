@@ -47,7 +47,12 @@ func readValues(ctx context.Context, s *session.Access, c component.Component, i
 func layerOfEntry(index int, ref component.Reference, text []byte) (layer, error) {
 	secret := ref.Kind == object.SecretKind.Kind
 	if ref.TargetPath != "" {
-		a := component.Assignment{Attribute: component.ValuesFromInput, Index: index, Name: ref.TargetPath, Value: string(text)}
+		a := component.Assignment{
+			Attribute: component.ValuesFromInput,
+			Index:     index,
+			Name:      ref.TargetPath,
+			Value:     string(text),
+		}
 		return layer{assignment: &a, verbatim: true, secret: secret}, nil
 	}
 	values, err := decodeValues(ref, text)

@@ -30,7 +30,9 @@ func FollowersWarning(ctx context.Context, s *session.Access, id component.Ident
 	if err != nil {
 		return nil
 	}
-	users := slices.DeleteFunc(record.UsersOfBlueprint(id, headers), func(h record.Header) bool { return h.Blueprint.Digest == digest })
+	users := slices.DeleteFunc(record.UsersOfBlueprint(id, headers), func(h record.Header) bool {
+		return h.Blueprint.Digest == digest
+	})
 	names := slices.Concat(parallel.Collect(ctx, s.Options.Workers, users, func(h record.Header) []string {
 		rec, err := record.NewStore(s.ProviderCluster(), h.Namespace, h.Name).Load(ctx)
 		if err != nil || rec == nil || rec.Blueprint == nil || !rec.Blueprint.Follows {

@@ -162,15 +162,16 @@ func (s *objectStore) Delete(ctx context.Context) error {
 	if err != nil || live == nil {
 		return err
 	}
-	if err := s.access.Cluster.Delete(ctx, served, s.id.Namespace, s.id.Name, live.GetUID()); err != nil &&
-		cluster.ReasonOf(err) != cluster.NotFound {
+	err = s.access.Cluster.Delete(ctx, served, s.id.Namespace, s.id.Name, live.GetUID())
+	if err != nil && cluster.ReasonOf(err) != cluster.NotFound {
 		return err
 	}
 	wait, cancel := context.WithTimeout(ctx, deletionLimit)
 	defer cancel()
-	err = s.access.Cluster.AwaitMetadata(wait, served, s.id.Namespace, "", func(all []metav1.PartialObjectMetadata) bool {
+	isGone := func(all []metav1.PartialObjectMetadata) bool {
 		return !slices.ContainsFunc(all, func(one metav1.PartialObjectMetadata) bool { return one.UID == live.GetUID() })
-	})
+	}
+	err = s.access.Cluster.AwaitMetadata(wait, served, s.id.Namespace, "", isGone)
 	if err == nil || ctx.Err() != nil || cluster.IsLoggedOut(err) {
 		return s.access.ConnectionError(err)
 	}

@@ -44,7 +44,8 @@ type Opened struct {
 func (l *Library) Find(ctx context.Context, id component.Identity, storage Storage) (Opened, error) {
 	o, err := l.find(ctx, id, storage)
 	if errors.Is(err, session.ErrUnidentified) {
-		if _, readErr := l.storesOf(id, storage)[0].Load(ctx); cluster.ReasonOf(readErr) == cluster.Forbidden {
+		_, readErr := l.storesOf(id, storage)[0].Load(ctx)
+		if cluster.ReasonOf(readErr) == cluster.Forbidden {
 			return o, l.Access.ConnectionError(readErr)
 		}
 	}
@@ -83,7 +84,9 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 			"Blueprint %s was applied to the cluster with ID %s, but the provider now points to the cluster with ID %s. Nothing was changed. "+
 				"Point the provider to the previous cluster. "+
 				"To create the blueprint in the new cluster, set allow_cluster_change = true for one apply only.", id, prior.ClusterID, o.ClusterID)
-	case o.Record == nil, prior != nil && o.Record.Instance == prior.Instance, prior == nil && l.Hints.WasKilled(o.Record.Instance):
+	case o.Record == nil,
+		prior != nil && o.Record.Instance == prior.Instance,
+		prior == nil && l.Hints.WasKilled(o.Record.Instance):
 		return o, nil
 	case prior == nil:
 		return o, fault.ComponentErrorf("The blueprint already exists",
@@ -105,7 +108,10 @@ func SetCurrent(s *session.Access, o *Opened, b Blueprint, digest string, prior 
 	if prior == nil || rec.Instance == "" {
 		rec.Instance = string(uuid.NewUUID())
 	}
-	rec.Holder, rec.Updated, rec.ProviderVersion, rec.Inputs = record.Holder(), s.Now().UTC(), s.Options.Version, b.Inputs
+	rec.Holder = record.Holder()
+	rec.Updated = s.Now().UTC()
+	rec.ProviderVersion = s.Options.Version
+	rec.Inputs = b.Inputs
 	if rec.Current() == digest {
 		return
 	}

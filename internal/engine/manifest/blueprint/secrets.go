@@ -17,7 +17,8 @@ func SecretsInClear(b Blueprint) []fault.Warning {
 	for name, text := range b.Files {
 		text = strings.ReplaceAll(strings.TrimPrefix(text, "\ufeff"), "\r\n", "\n")
 		for document := range strings.SplitSeq(text, "\n---") {
-			if secretManifest.MatchString(document) && clearEntry.MatchString(document) && !encryptedFile.MatchString(document) {
+			hasSecretValue := secretManifest.MatchString(document) && clearEntry.MatchString(document)
+			if hasSecretValue && !encryptedFile.MatchString(document) {
 				lines = append(lines, " "+name)
 				break
 			}
@@ -28,7 +29,8 @@ func SecretsInClear(b Blueprint) []fault.Warning {
 	}
 	slices.Sort(lines)
 	return []fault.Warning{{
-		Title: fmt.Sprintf("%s of blueprint %s %s to contain an unencrypted Secret", phrase.Counted(len(lines), "file", "files"), b.Identity, phrase.Plural(len(lines), "seems", "seem")),
+		Title: fmt.Sprintf("%s of blueprint %s %s to contain an unencrypted Secret",
+			phrase.Counted(len(lines), "file", "files"), b.Identity, phrase.Plural(len(lines), "seems", "seem")),
 		Lines: append(lines, " Terraform shows the files of a blueprint in plans, and stores them in its state. Insert the values with a template (sensitive_values, values_wo, values_from), or encrypt the file with SOPS."),
 	}}
 }

@@ -59,7 +59,8 @@ func (l *Library) NotFound(ref component.BlueprintRef) error {
 		problem = "does not have the version " + ref.Digest
 	}
 	if name := l.Access.Options.ClusterName; name != "" {
-		place, argument = fmt.Sprintf("cluster %q", name), fmt.Sprintf(" with cluster = %q", name)
+		place = fmt.Sprintf("cluster %q", name)
+		argument = fmt.Sprintf(" with cluster = %q", name)
 	}
 	return &fault.MissingInputError{
 		Field: attribute,
@@ -119,7 +120,9 @@ func CollectVersions(ctx context.Context, s *session.Access, o Opened, b Bluepri
 }
 
 // SplitVersions separates the versions to keep from those to delete.
-func SplitVersions(versions []record.BlueprintVersion, limit int, used map[string]bool) (kept, dropped []record.BlueprintVersion) {
+func SplitVersions(
+	versions []record.BlueprintVersion, limit int, used map[string]bool,
+) (kept, dropped []record.BlueprintVersion) {
 	for i, version := range versions {
 		if i <= limit || used[version.Digest] {
 			kept = append(kept, version)

@@ -22,18 +22,29 @@ import (
 // If the inputs are unchanged, every difference comes from generated values. Otherwise, a difference
 // may be the change that the user wants. Then only data stays, and only if no other text is visible
 // around its values.
-func (p Pair) Keep(values component.Generated, nondeterministic []string, unchanged bool) (helmGenerated []component.HelmGeneratedField, lost []string) {
+func (p Pair) Keep(
+	values component.Generated, nondeterministic []string, unchanged bool,
+) (helmGenerated []component.HelmGeneratedField, lost []string) {
 	forms := formsOf(values)
 	for _, pointer := range p.Fields {
 		rendered, isText := stringAt(p.Rendered, pointer)
 		live, exists := p.liveText(pointer)
-		if !isText || !exists || rendered == live && !slices.Contains(nondeterministic, pointer) {
+		if !isText || !exists {
+			continue // Only a string that the live object has can be kept.
+		}
+		if rendered == live && !slices.Contains(nondeterministic, pointer) {
 			continue
 		}
 		text := textAt(p.Rendered, pointer, rendered)
 		fits := len(occurrences(forms, text)) == 0 || readBack(forms, text, textAt(p.Live, pointer, live)) != nil
-		if unchanged || fits && strings.HasPrefix(pointer, "/data/") && !slices.Contains(p.Unmatched, pointer) {
-			helmGenerated = append(helmGenerated, component.HelmGeneratedField{Object: p.Key, Pointer: pointer, Text: live, Rendered: object.ShortDigest(rendered)})
+		isKeptData := fits && strings.HasPrefix(pointer, "/data/") && !slices.Contains(p.Unmatched, pointer)
+		if unchanged || isKeptData {
+			helmGenerated = append(helmGenerated, component.HelmGeneratedField{
+				Object:   p.Key,
+				Pointer:  pointer,
+				Text:     live,
+				Rendered: object.ShortDigest(rendered),
+			})
 		} else {
 			lost = append(lost, pointer)
 		}
@@ -87,7 +98,9 @@ func HoldsCertificate(field component.HelmGeneratedField) bool { return len(cert
 
 // Certificates returns the sorted identities of the values that are certificates.
 func Certificates(values component.Generated) []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(values)), func(id string) bool { return Certificate(values[id]) == nil })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(values)), func(id string) bool {
+		return Certificate(values[id]) == nil
+	})
 }
 
 // Due returns the result of [Expiring], or all certificates if one in a Helm-generated field expires. Nothing
@@ -103,6 +116,8 @@ func Due(values component.Generated, helmGenerated []component.HelmGeneratedFiel
 
 // RestoredFields returns the Helm-generated fields that belong to the values of [Restored].
 func RestoredFields(former, failed []component.HelmGeneratedField) []component.HelmGeneratedField {
-	added := slices.DeleteFunc(slices.Clone(failed), func(field component.HelmGeneratedField) bool { return slices.Contains(former, field) })
+	added := slices.DeleteFunc(slices.Clone(failed), func(field component.HelmGeneratedField) bool {
+		return slices.Contains(former, field)
+	})
 	return slices.Concat(former, added)
 }

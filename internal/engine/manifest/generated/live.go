@@ -42,7 +42,8 @@ func FromLive(fresh component.Generated, pairs []Pair) component.Generated {
 		value := fresh[id]
 		all := partsOf(value)
 		maps.Copy(all, texts[id])
-		if read := withParts(value, all); Certificate(value) == nil || Certificate(read) != nil {
+		read := withParts(value, all)
+		if Certificate(value) == nil || Certificate(read) != nil {
 			taken[id] = read
 		}
 	}
@@ -53,7 +54,10 @@ func FromLive(fresh component.Generated, pairs []Pair) component.Generated {
 func (p Pair) read(forms map[string]spot) map[spot]string {
 	all := map[spot]string{}
 	eachText(p.Rendered, func(pointer, text string) {
-		if !slices.ContainsFunc(p.Fields, func(field string) bool { return pointer == field || strings.HasPrefix(pointer, field+"/") }) {
+		dependsOnNewValue := slices.ContainsFunc(p.Fields, func(field string) bool {
+			return pointer == field || strings.HasPrefix(pointer, field+"/")
+		})
+		if !dependsOnNewValue {
 			return
 		}
 		value, exists := p.liveValue(pointer)

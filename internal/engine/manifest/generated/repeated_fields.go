@@ -28,7 +28,9 @@ func (p Pair) differenceAt(pointer string) Difference {
 // KeepRepeated returns those of the lost fields that only repeat what other fields keep, and the rest. A Secret that
 // keeps its password is of no use if a variable with the same password gets a new one. A checksum is no repetition,
 // and neither is a field with a further change.
-func (p Pair) KeepRepeated(pointers []string, others []Difference) (helmGenerated []component.HelmGeneratedField, lost []string) {
+func (p Pair) KeepRepeated(
+	pointers []string, others []Difference,
+) (helmGenerated []component.HelmGeneratedField, lost []string) {
 	for _, pointer := range pointers {
 		if slices.Contains(p.Unmatched, pointer) || !p.differenceAt(pointer).repeats(others) {
 			lost = append(lost, pointer)
@@ -36,7 +38,12 @@ func (p Pair) KeepRepeated(pointers []string, others []Difference) (helmGenerate
 		}
 		rendered, _ := stringAt(p.Rendered, pointer)
 		live, _ := p.liveText(pointer)
-		helmGenerated = append(helmGenerated, component.HelmGeneratedField{Object: p.Key, Pointer: pointer, Text: live, Rendered: object.ShortDigest(rendered)})
+		helmGenerated = append(helmGenerated, component.HelmGeneratedField{
+			Object:   p.Key,
+			Pointer:  pointer,
+			Text:     live,
+			Rendered: object.ShortDigest(rendered),
+		})
 	}
 	return helmGenerated, lost
 }

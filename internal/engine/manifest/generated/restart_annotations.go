@@ -20,11 +20,14 @@ var checksum = regexp.MustCompile(`(?i)checksum|hash|^[0-9a-f]{32,}$`)
 
 // HasRestartAnnotation reports whether the pods of a workload have an annotation with a random value or the time.
 // With Helm, that restarts them at each upgrade. The checksum of a generated password does not count.
-func HasRestartAnnotation(want *component.Want, values component.Generated, helmGenerated []component.HelmGeneratedField) bool {
+func HasRestartAnnotation(
+	want *component.Want, values component.Generated, helmGenerated []component.HelmGeneratedField,
+) bool {
 	annotations, _ := jsonvalue.At(want.Object.Object, "spec", "template", "metadata", "annotations").(map[string]any)
 	literal := FieldsOf(values, want.Object)
 	for key, value := range annotations {
-		pointer, text := podAnnotations+jsonvalue.Escape(key), object.LeafText(value)
+		pointer := podAnnotations + jsonvalue.Escape(key)
+		text := object.LeafText(value)
 		isHelmGenerated := slices.ContainsFunc(helmGenerated, func(field component.HelmGeneratedField) bool {
 			return field.Object == want.Key && field.Pointer == pointer
 		})
@@ -41,14 +44,20 @@ func HasRestartAnnotation(want *component.Want, values component.Generated, helm
 
 // hasTrace finds a random text in another case, and a time in the usual formats.
 func hasTrace(text string, values component.Generated) bool {
-	if slices.ContainsFunc(Texts(values), func(random string) bool { return random != "" && strings.EqualFold(random, text) }) {
+	isSameValue := func(random string) bool { return random != "" && strings.EqualFold(random, text) }
+	if slices.ContainsFunc(Texts(values), isSameValue) {
 		return true
 	}
 	var traces []string
 	for _, value := range Times(values) {
 		var at time.Time
 		if json.Unmarshal(value.Value, &at) == nil {
-			traces = append(traces, at.Format("20060102"), at.Format(time.DateOnly), at.Format(":04:05"), strconv.FormatInt(at.Unix(), 10))
+			traces = append(traces,
+				at.Format("20060102"),
+				at.Format(time.DateOnly),
+				at.Format(":04:05"), // minutes and seconds, whatever the format of the hour
+				strconv.FormatInt(at.Unix(), 10),
+			)
 		}
 	}
 	return slices.ContainsFunc(traces, func(trace string) bool { return strings.Contains(text, trace) })

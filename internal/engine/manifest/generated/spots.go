@@ -152,7 +152,8 @@ func shapeOf(value string) string {
 	if !strings.HasPrefix(value, "-----BEGIN ") {
 		return "(.+?)"
 	}
-	return `(-----BEGIN .+?-----END [A-Z ]+-----` + value[len(strings.TrimSpace(value)):] + ")"
+	trailingSpace := value[len(strings.TrimSpace(value)):]
+	return `(-----BEGIN .+?-----END [A-Z ]+-----` + trailingSpace + ")"
 }
 
 // eachText calls visit for each text of an object with its JSON pointer. The data of a Secret is

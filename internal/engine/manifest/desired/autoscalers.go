@@ -13,45 +13,53 @@ import (
 func (r Rendered) WithAutoscalers(namespace string) *Rendered {
 	targets := map[object.ID]bool{}
 	for _, want := range r.Wants {
-		if scales(want) {
+		if isLastingAutoscaler(want) {
 			targets[placedIn(object.ScaleTarget(want.ID, want.Object.Object), namespace)] = true
 		}
 	}
+
 	r.Wants = slices.Clone(r.Wants)
 	for i, want := range r.Wants {
 		// A patch is never created, so it would never set an ignored field.
 		if !targets[placedIn(want.ID, namespace)] || want.Hook != nil {
 			continue
 		}
+		// An ignored field is only set when its object is created, which a patch never is. And replicas: 0 is
+		// always applied, because the user wants to stop the workload.
 		if want.IsPatch() || object.HasNoReplicas(want.Object.Object) {
 			continue
 		}
+
 		scaled := *want
 		scaled.Autoscaled = true
 		ignoreNewly(&scaled, object.Replicas)
-		_ = identify(&scaled) // It has a digest already, so it gets another one.
+		_ = setDigests(&scaled) // This cannot fail, because the same manifest has got a digest before.
 		r.Wants[i] = &scaled
 	}
 	return &r
 }
 
-// scales reports whether an object is an autoscaler that outlasts the apply.
-func scales(want *component.Want) bool {
+// isLastingAutoscaler reports whether an object is an autoscaler that outlasts the apply. That rules out a Helm hook,
+// and an object with a purge order, which the apply deletes again.
+func isLastingAutoscaler(want *component.Want) bool {
 	return object.IsAutoscaler(want.ID.GroupKind()) && want.Hook == nil && want.Policies.PurgeOrder == nil
 }
 
 // noteUnknownTargets marks the workloads that an autoscaler may turn out to scale, if the name of its target
-// is not known yet. Their texts depend on that.
+// comes from an unknown variable. Whether their replicas are ignored is then only known at apply.
 func (s Set) noteUnknownTargets(namespace string) {
 	for _, autoscaler := range s.Rendered.Wants {
-		if !scales(autoscaler) || !s.UsesUnknown[autoscaler.Key] {
+		if !isLastingAutoscaler(autoscaler) || !s.UsesUnknown[autoscaler.Key] {
 			continue
 		}
+
 		target := placedIn(object.ScaleTarget(autoscaler.ID, autoscaler.Object.Object), namespace)
 		isTarget := func(want *component.Want) bool { return placedIn(want.ID, namespace) == target }
 		if slices.ContainsFunc(s.Rendered.Wants, isTarget) {
-			continue
+			continue // The target is known. The variable is in another field, such as maxReplicas.
 		}
+
+		// Any workload of that kind may be the target. It makes no difference to a hook, or without replicas.
 		for _, want := range s.Rendered.Wants {
 			_, hasReplicas := jsonvalue.ValueAt(want.Object.Object, object.Replicas)
 			if hasReplicas && want.ID.GroupKind() == target.GroupKind() && want.Hook == nil {

@@ -9,22 +9,24 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// bareAnnotationNotes returns a note for each annotation of this provider that objects have without its
-// prefix.
+// bareAnnotationNotes returns a note for each annotation of this provider that the user has written without its
+// prefix, such as "delete-policy: orphan". The note names all objects with that mistake.
 func bareAnnotationNotes(rendered *Rendered, prefix string) []string {
 	wants := slices.Concat(rendered.Wants, rendered.Awaited, rendered.Unwanted)
 	for _, hook := range rendered.Hooks {
 		wants = append(wants, hook.Want)
 	}
-	objects := map[string][]string{}
+
+	keysByAnnotation := map[string][]string{}
 	for _, want := range wants {
 		for _, name := range component.BareAnnotations(want.Object.GetAnnotations(), prefix) {
-			objects[name] = append(objects[name], want.Key)
+			keysByAnnotation[name] = append(keysByAnnotation[name], want.Key)
 		}
 	}
+
 	var notes []string
-	for _, name := range slices.Sorted(maps.Keys(objects)) {
-		keys := slices.Compact(slices.Sorted(slices.Values(objects[name])))
+	for _, name := range slices.Sorted(maps.Keys(keysByAnnotation)) {
+		keys := slices.Compact(slices.Sorted(slices.Values(keysByAnnotation[name])))
 		notes = append(notes, fmt.Sprintf("%s: the annotation %s has no effect without its prefix. Write %s/%s",
 			phrase.Listed(keys), name, prefix, name))
 	}

@@ -28,7 +28,8 @@ type renderEntry struct {
 // next.
 const renderingsPerComponent = 2
 
-// get returns the rendering of a component for a key and the API versions of a cluster; nil if there is none.
+// get returns the cached rendering of a component for a [renderKey]; nil if there is none, or if the key is empty.
+// apis are the cluster's API versions. They may have changed since, except for those that the templates ask for.
 func (m *renderCache) get(component, key string, apis []string) *Rendered {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -41,44 +42,52 @@ func (m *renderCache) get(component, key string, apis []string) *Rendered {
 	return nil
 }
 
-// put remembers a rendering.
+// put remembers a rendering, and drops the oldest one if the component has too many.
 func (m *renderCache) put(component, key string, rendered *Rendered) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.entries == nil {
 		m.entries = map[string][]renderEntry{}
 	}
+
 	entries := append([]renderEntry{{key, rendered}}, m.entries[component]...)
 	m.entries[component] = entries[:min(renderingsPerComponent, len(entries))]
 }
 
-// renderKey identifies what the objects and their policies depend on, except for the API versions of a cluster.
-// It is empty if that cannot be encoded.
+// renderKey returns a hash of all that the objects and their policies depend on, except for the API versions of a
+// cluster. It is empty if that cannot be encoded, and the rendering is then never reused.
 func renderKey(
 	files component.Artifact, in sandbox.Input, c component.Component, release ReleaseState, readsCluster bool,
 ) string {
+	// The digest in files stands for the source and its content.
 	content := c.Content
 	in.Files.FS = nil
-	content.Source = nil // The artifact identifies both.
+	content.Source = nil
+
+	// A new CRD must not invalidate every rendering, so [renderCache.get] compares the API versions that matter.
+	// But an empty list makes templates see Helm's defaults, which that comparison would miss.
 	seesDefaultAPIs := len(in.Release.APIVersions) == 0
 	in.Release.APIVersions = nil
-	sent, unsent := in.Digest()
+
+	inputDigest, digestErr := in.Digest()
 	text, err := object.EncodeCanonical([]any{
-		files, sent, content, readsCluster, seesDefaultAPIs,
+		files, inputDigest, content, readsCluster, seesDefaultAPIs,
 		release.Renewal != nil, release.Alone, len(release.Held) > 0,
 	})
-	if errors.Join(unsent, err) != nil {
+	if errors.Join(digestErr, err) != nil {
 		return ""
 	}
 	sum := sha256.Sum256([]byte(text))
 	return hex.EncodeToString(sum[:])
 }
 
-// isCurrent reports whether a cached rendering can stand for a new one with the same key. What lookups
-// find depends on whether the component is created, and on what an apply has written.
+// isCurrent reports whether a cached rendering can stand for a new one with the same key. The key does not cover
+// the answers to lookups and downloads.
 func (r *Rendered) isCurrent(ctx context.Context, in sandbox.Input, release ReleaseState) bool {
 	if r.forCreate != release.Creates && (r.LookedUp || len(r.Calls) > 0) {
+		// A create treats looked-up objects differently. For example, it restores no deleted Secret.
 		return false
 	}
+	// If the cluster may have changed since, the calls are repeated, and must get the same answers.
 	return !release.Written || in.AnswersAlike(ctx, r.Calls)
 }

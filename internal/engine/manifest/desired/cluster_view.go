@@ -18,19 +18,21 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// clusterView answers the lookups of templates. All renderings for one plan get the same answers,
-// except for objects that a caller expects or hides. It is safe for concurrent use.
+// clusterView answers the lookups of templates in the component's cluster. It asks each query once, so that
+// successive renderings get the same answers. Between them, a caller can add, change or hide objects in the view.
+// It is safe for concurrent use.
 type clusterView struct {
 	ask lookup.Func
 	// used means that templates have asked the view.
 	used atomic.Bool
 
 	mu sync.Mutex
-	// asked holds the answer to each query. answers holds the objects among them, in the first version that was found.
+	// asked holds the cluster's answer to each query, including lists. answers holds the single objects among them,
+	// in the first API version that was found. An entry is nil if the object does not exist.
 	asked   map[lookup.Query]map[string]any
 	answers map[object.ID]map[string]any
-	// expected are objects as the apply will leave them. hidden are objects that templates do not
-	// find.
+	// expected are objects as the apply will leave them, which templates get instead of the cluster's answer.
+	// hidden are objects that templates do not find, even if they exist.
 	expected map[object.ID]map[string]any
 	hidden   map[object.ID]bool
 }
@@ -45,7 +47,8 @@ func newClusterView(ask lookup.Func) *clusterView {
 	}
 }
 
-// forTemplates returns the lookups of templates. Those that read another cluster go past the view, to elsewhere.
+// forTemplates returns the function behind the templates' lookups. Queries for another cluster, as localLookup can
+// make them, are passed to elsewhere instead of the view.
 func (v *clusterView) forTemplates(reader *inputs.Reader, elsewhere lookup.Func) lookup.Func {
 	return func(q lookup.Query) (map[string]any, error) {
 		q.Cluster = reader.ClusterOf(q)
@@ -57,17 +60,20 @@ func (v *clusterView) forTemplates(reader *inputs.Reader, elsewhere lookup.Func)
 	}
 }
 
-// lookup answers a query for the cluster of the component.
+// lookup answers a query for the cluster of the component; nil if the object is not found. A query without a name
+// asks for a list, which hidden and expected objects do not change.
 func (v *clusterView) lookup(q lookup.Query) (map[string]any, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
+
 	id := forecast.IDOf(q)
 	if q.Name != "" && v.hidden[id] {
 		return nil, nil
 	}
 	if expected := v.expected[id]; expected != nil {
-		return runtime.DeepCopyJSON(expected), nil
+		return runtime.DeepCopyJSON(expected), nil // Templates can change what they get.
 	}
+
 	answer, known := v.asked[q]
 	if !known {
 		var err error
@@ -76,21 +82,25 @@ func (v *clusterView) lookup(q lookup.Query) (map[string]any, error) {
 		}
 	}
 	v.asked[q] = answer
+	// A chart may try several API versions of an object. One that is not served must not erase the one that was found.
 	if q.Name != "" && v.answers[id] == nil {
 		v.answers[id] = answer
 	}
 	return answer, nil
 }
 
-// queries returns the lookups of templates, except those for the Secrets and ConfigMaps of a rendering.
+// queries returns the lookups whose answers other components can change. It omits those for the Secrets and
+// ConfigMaps that out contains, because the component writes these itself.
 func (v *clusterView) queries(out *spec.Output, namespace string) []lookup.Query {
 	v.mu.Lock()
 	defer v.mu.Unlock()
+
 	own := map[object.ID]bool{}
 	for _, manifest := range out.Manifests {
 		id := placedIn(manifest.ID(), namespace)
 		own[id] = isStorage(id)
 	}
+
 	var queries []lookup.Query
 	for q := range v.asked {
 		if !own[forecast.IDOf(q)] {
@@ -100,12 +110,13 @@ func (v *clusterView) queries(out *spec.Output, namespace string) []lookup.Query
 	return queries
 }
 
-// expect makes templates find the Secrets and ConfigMaps of a rendering that they have looked up,
-// but not found. It reports whether there are any.
-func (v *clusterView) expect(out *spec.Output, namespace string) bool {
+// expectRendered makes templates find those Secrets and ConfigMaps of out that they have looked up in vain, as they
+// will after the apply. It reports whether it has added any, so that another rendering may differ.
+func (v *clusterView) expectRendered(out *spec.Output, namespace string) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	some := false
+
+	added := false
 	for _, manifest := range out.Manifests {
 		id := placedIn(manifest.ID(), namespace)
 		found, asked := v.answers[id]
@@ -113,12 +124,13 @@ func (v *clusterView) expect(out *spec.Output, namespace string) bool {
 		if !missed || v.expected[id] != nil || !isStorage(id) {
 			continue
 		}
+
 		content := manifest.Object.DeepCopy()
 		content.SetNamespace(id.Namespace)
 		v.expected[id] = content.Object
-		some = true
+		added = true
 	}
-	return some
+	return added
 }
 
 // assume makes templates find an object that does not exist.
@@ -128,7 +140,7 @@ func (v *clusterView) assume(id object.ID, content map[string]any) {
 	v.expected[id] = content
 }
 
-// expects reports whether templates find an object as the apply will create it.
+// expects reports whether templates find an object only in this view, because the apply has yet to create it.
 func (v *clusterView) expects(id object.ID) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -148,7 +160,7 @@ func (v *clusterView) found(out *spec.Output, namespace string) []object.ID {
 	return ids
 }
 
-// missed returns the objects that templates have looked up, but not found.
+// missed returns the objects that templates have looked up, and that neither exist nor are expected, in order.
 func (v *clusterView) missed() []object.ID {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -167,10 +179,12 @@ func (v *clusterView) missed() []object.ID {
 func (v *clusterView) unrendered(out *spec.Output, namespace string, owns func(*unstructured.Unstructured) bool) []object.ID {
 	v.mu.Lock()
 	defer v.mu.Unlock()
+
 	has := map[object.ID]bool{}
 	for _, manifest := range out.Manifests {
 		has[placedIn(manifest.ID(), namespace)] = true
 	}
+
 	var ids []object.ID
 	for id, answer := range v.answers {
 		if !has[id] && answer != nil && owns(&unstructured.Unstructured{Object: answer}) {
@@ -180,7 +194,7 @@ func (v *clusterView) unrendered(out *spec.Output, namespace string, owns func(*
 	return ids
 }
 
-// hide makes templates not find some objects. Without ids, they find all of them again.
+// hide makes templates not find some objects. It replaces the former list, so nil makes all objects visible again.
 func (v *clusterView) hide(ids []object.ID) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -190,14 +204,17 @@ func (v *clusterView) hide(ids []object.ID) {
 	}
 }
 
-// replace makes templates find an object with some values of another one.
-func (v *clusterView) replace(id object.ID, from map[string]any, pointers []string) {
+// overrideFields makes templates find a live object with some fields taken from a manifest, such as a Secret with a
+// renewed password. The object must have been looked up before.
+func (v *clusterView) overrideFields(id object.ID, from map[string]any, pointers []string) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
+
 	live := v.answers[id]
 	if live == nil {
-		return
+		return // The object does not exist, so templates find no old value either.
 	}
+
 	content := runtime.DeepCopyJSON(live)
 	for _, pointer := range pointers {
 		if value, ok := jsonvalue.ValueAt(from, pointer); ok {
@@ -212,7 +229,8 @@ func isStorage(id object.ID) bool {
 	return id.GroupKind() == object.SecretKind || id.GroupKind() == object.ConfigMapKind
 }
 
-// placedIn returns the id that a rendered object gets in the cluster, if it is namespaced.
+// placedIn returns the ID that a rendered object gets in the cluster: namespace is added if it has none. Only the
+// built-in kinds are known to be cluster-scoped, so a custom resource always gets a namespace.
 func placedIn(id object.ID, namespace string) object.ID {
 	if object.BuiltinScope(id.GroupKind()) != object.ClusterScoped {
 		id.Namespace = cmp.Or(id.Namespace, namespace)

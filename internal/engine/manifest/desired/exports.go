@@ -16,12 +16,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// fillExports replaces the names of exported values in an object, as far as the values are known, and
-// returns the names that the object reads. Everything else that looks like a variable stays.
+// fillExports replaces each ${NAME} of an exported value in an object, and returns the names that the object uses.
+// An export is a live value, such as a Service's address, that an apply reads after an earlier wave. Until then,
+// its ${NAME} stays, and so does everything else that looks like a variable.
 func fillExports(c component.Component, obj *unstructured.Unstructured) (reads []string) {
 	if len(c.Export) == 0 {
 		return nil
 	}
+
 	found := map[string]bool{}
 	fill := func(text string) string {
 		for name := range c.Export {
@@ -36,6 +38,8 @@ func fillExports(c component.Component, obj *unstructured.Unstructured) (reads [
 		}
 		return text
 	}
+
+	// The data of a Secret is in base64, which hides the names. It is filled in a copy, and put back at the end.
 	data := map[string]any{}
 	if obj.GroupVersionKind().GroupKind() == object.SecretKind {
 		data, _, _ = unstructured.NestedMap(obj.Object, "data")
@@ -46,6 +50,7 @@ func fillExports(c component.Component, obj *unstructured.Unstructured) (reads [
 			}
 		}
 	}
+
 	obj.Object, _ = jsonvalue.Map(obj.Object, func(leaf any) any {
 		if text, ok := leaf.(string); ok {
 			return fill(text)
@@ -58,8 +63,8 @@ func fillExports(c component.Component, obj *unstructured.Unstructured) (reads [
 	return slices.Sorted(maps.Keys(found))
 }
 
-// exportProblems returns an error for each export without an object, and for each object that reads a
-// value before it is known.
+// exportProblems checks the attribute export. It returns an error for each export that is invalid, has the name of a
+// variable, or names no object. It also returns one for each object that uses a value before its wave can know it.
 func exportProblems(c component.Component, wants []*component.Want, prefix string) []error {
 	var problems []error
 	for _, name := range slices.Sorted(maps.Keys(c.Export)) {
@@ -67,16 +72,19 @@ func exportProblems(c component.Component, wants []*component.Want, prefix strin
 		refuse := func(err error) {
 			problems = append(problems, &fault.InputError{Field: "export", Err: fmt.Errorf("%s: %w", name, err)})
 		}
+
 		if err := component.CheckExport(name, export); err != nil {
 			refuse(err)
 			continue
 		}
 		if c.PostBuild != nil {
+			// Unresolved has the variables whose values Terraform does not know yet.
 			_, twice := c.PostBuild.Substitute[name]
 			if twice || slices.Contains(c.Unresolved, name) {
 				refuse(errors.New("post_build.substitute has a variable with the same name. Rename one of them"))
 			}
 		}
+
 		i := slices.IndexFunc(wants, export.IsOf)
 		if i < 0 {
 			refuse(fmt.Errorf("the component has no object %s%s. To export a value of an object that the component does not manage, add "+
@@ -84,21 +92,24 @@ func exportProblems(c component.Component, wants []*component.Want, prefix strin
 				export.Object, keysOfKind(export.Object, wants), prefix))
 			continue
 		}
+
+		// The value is read when the wave of its object is ready, so only later waves can use it.
 		exportOrder := wants[i].Policies.ApplyOrder
 		for _, want := range wants {
 			if slices.Contains(want.Reads, name) && want.Policies.ApplyOrder <= exportOrder {
 				problems = append(problems, orderError(want,
 					fmt.Sprintf("it reads ${%s}, which is only known after the wave of %s (apply-order %d). Increase its apply-order",
 						name, export.Object, exportOrder),
-					annotate(prefix+"/apply-order", exportOrder+1)))
+					adviseAnnotation(prefix+"/apply-order", exportOrder+1)))
 			}
 		}
 	}
 	return problems
 }
 
-// identityReads returns an error if what identifies an object depends on an exported value.
-func identityReads(want *component.Want) error {
+// refuseExportsInID returns an error if an exported value is a part of an object's group, kind, namespace or name.
+// The plan must name each object, but such a value is only known during the apply.
+func refuseExportsInID(want *component.Want) error {
 	for _, name := range want.Reads {
 		for _, text := range []string{want.Rendered.Group, want.Rendered.Kind, want.Rendered.Namespace, want.Rendered.Name} {
 			if strings.Contains(text, "${"+name+"}") {

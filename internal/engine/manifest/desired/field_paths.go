@@ -14,10 +14,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// chooseFields notes which fields of an object are left to others, and which are sensitive.
-func chooseFields(s *session.Access, c component.Component, want *component.Want) {
+// markIgnoredAndSensitive notes on an object which of its fields are left to others, and which are masked in plans.
+// The latter are also redacted in messages from now on.
+func markIgnoredAndSensitive(s *session.Access, c component.Component, want *component.Want) {
 	want.Ignored = slices.Concat(c.IgnoreFields.Of(want.Key), s.IgnoredMetadata(want.Object))
+	// An alias is the key of a custom resource with or without its namespace. Earlier versions only matched the key.
 	ignoreNewly(want, c.IgnoreFields.Of(want.Aliases...)...)
+
+	// The annotation that config_hash puts on pods derives from Secrets, so it is always masked.
 	secretHash := postbuild.SecretHashPointer(s.Options.AnnotationPrefix)
 	for _, pattern := range append(c.SensitiveFields.Of(want.Spellings()...), secretHash) {
 		for _, pointer := range jsonvalue.Expand(want.Object.Object, pattern) {
@@ -28,10 +32,12 @@ func chooseFields(s *session.Access, c component.Component, want *component.Want
 	}
 }
 
-// ignoreNewly leaves fields to others that earlier versions of the provider have managed.
+// ignoreNewly leaves fields to others that earlier versions of the provider have managed. NewlyIgnored lists them,
+// so that the digests which those versions have stored can still be recognised.
 func ignoreNewly(want *component.Want, patterns ...string) {
 	for _, pattern := range patterns {
 		if !slices.Contains(want.Ignored, pattern) {
+			// Clip makes append copy the list, which other copies of the object share.
 			want.Ignored = append(slices.Clip(want.Ignored), pattern)
 			want.NewlyIgnored = append(slices.Clip(want.NewlyIgnored), pattern)
 		}
@@ -73,8 +79,10 @@ func unused(patterns iter.Seq[string], wants []*component.Want) []string {
 // keysOfKind returns a remark in parentheses with the objects of the kind that a pattern or an id names;
 // empty if there are none. It disregards the API group and the case, which are often the mistake.
 func keysOfKind(pattern string, wants []*component.Want) string {
+	// A pattern looks like Deployment.apps/shop/web.
 	kind, _, _ := strings.Cut(pattern, "/")
 	kind, _, _ = strings.Cut(kind, ".")
+
 	var keys []string
 	for _, want := range wants {
 		if strings.EqualFold(kind, want.ID.Kind) {

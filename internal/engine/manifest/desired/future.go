@@ -10,29 +10,33 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Future answers lookups as the cluster will after other components have been applied. It notes what
-// templates find, and serves one rendering at a time.
+// Future answers lookups as the cluster will after other components of the run have been applied. A plan renders
+// with it to find out whether these components change the objects. It notes what templates find, and serves one
+// rendering at a time.
 type Future struct {
+	// Effects are the changes that the other components have announced.
 	Effects forecast.Effects
 	// Assumed are missing objects that templates find nevertheless, without any content.
 	Assumed []lookup.Query
-	// Matches are the changes that templates have seen.
+	// Matches are those of the changes that templates have seen.
 	Matches []forecast.Match
-	// FoundNew means that they have asked for a new object by its name. The cluster fills in some of its
+	// FoundNew means that templates have asked for a new object by its name. The cluster fills in some of its
 	// fields, so no rendering can show that the object makes no difference.
 	FoundNew bool
-	// LookedUp means that they have made a lookup. Missed are those for a list, or for an object that they have not found.
+	// LookedUp means that templates have made a lookup. Missed are the lookups to which a further object could
+	// make a difference: those for a list, and those that have found nothing.
 	LookedUp bool
 	Missed   []lookup.Query
-	// Asked are the API versions that they have asked for, also in renderings that have failed.
+	// Asked are the API versions that templates have asked for, also in renderings that have failed.
 	Asked component.AskedAPIs
 }
 
 // In returns a renderer whose templates look up objects in a future. It shares no results with this one.
 func (r *Renderer) In(future *Future) *Renderer { return &Renderer{Inputs: r.Inputs, future: future} }
 
-// over returns the lookups of a future, which may be nil, on top of those of the cluster.
-func (f *Future) over(ask lookup.Func) lookup.Func {
+// wrapLookup returns a lookup that asks the cluster with ask, and adds the changes of the future to each answer.
+// Without a future, it returns ask.
+func (f *Future) wrapLookup(ask lookup.Func) lookup.Func {
 	if f == nil {
 		return ask
 	}
@@ -43,6 +47,7 @@ func (f *Future) over(ask lookup.Func) lookup.Func {
 			return nil, err
 		}
 		answer := f.Effects.Answer(q, present)
+
 		isList := q.Name == ""
 		isNew := !isList && present == nil && answer != nil
 		f.Matches = append(f.Matches, f.Effects.Matches(q)...)
@@ -50,7 +55,9 @@ func (f *Future) over(ask lookup.Func) lookup.Func {
 		if isList || answer == nil {
 			f.Missed = append(f.Missed, q)
 		}
+
 		if !isList && slices.Contains(f.Assumed, q) {
+			// The caller wants to know whether the mere existence of the object helps the templates.
 			return map[string]any{
 				"apiVersion": q.APIVersion,
 				"kind":       q.Kind,
@@ -71,9 +78,11 @@ func (r *Rendered) Differences(other *Rendered) (added, changed []string) {
 			added = append(added, key)
 		}
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(before)) {
 		was := before[key]
 		is := after[key]
+		// A field that is newly generated in both renderings, such as a password, always differs.
 		counts := func(pointer string) bool {
 			return !slices.Contains(was.NondeterministicFields, pointer) ||
 				!slices.Contains(is.NondeterministicFields, pointer)
@@ -85,6 +94,8 @@ func (r *Rendered) Differences(other *Rendered) (added, changed []string) {
 	return added, changed
 }
 
+// byKey returns all objects of the rendering. The key of a hook in Hooks includes its event, because a regular
+// object may have the same ID.
 func (r *Rendered) byKey() map[string]*component.Want {
 	all := map[string]*component.Want{}
 	for _, want := range slices.Concat(r.Wants, r.Awaited, r.Unwanted) {

@@ -21,14 +21,16 @@ func (r *Renderer) InputOf(ctx context.Context, req Request) (sandbox.Input, err
 	if err != nil {
 		return input, err
 	}
-	return r.decrypted(ctx, req.Component, req.Inputs, input)
+	return r.withDecryptedFiles(ctx, req.Component, req.Inputs, input)
 }
 
+// artifactOf describes a source for the attribute artifact and the record, which must not get a password in its URL.
 func artifactOf(files *source.Artifact) component.Artifact {
 	return component.Artifact{URL: object.StripCredentials(files.URL), Digest: files.Digest, Revision: files.Revision}
 }
 
-// encryptedInput returns the input of a rendering, with the files as the source has them.
+// encryptedInput returns what the sandbox renders, and the source that it is from. Files that SOPS has encrypted are
+// not decrypted yet, because a cached rendering does not need that. own answers lookups in the component's cluster.
 func (r *Renderer) encryptedInput(
 	ctx context.Context, c component.Component, in *inputs.Set, release ReleaseState, own lookup.Func,
 ) (sandbox.Input, *source.Artifact, error) {
@@ -37,13 +39,15 @@ func (r *Renderer) encryptedInput(
 	if err != nil {
 		return sandbox.Input{}, nil, err
 	}
+
 	input := spec.Input{
 		Files: spec.Files{
 			FS:       artifact.FS,
 			Inline:   artifact.Inline,
 			Attached: artifact.Attached,
 			Chart:    artifact.Chart,
-			Path:     cmp.Or(artifact.File, c.Path),
+			// File is set if the source is a single file instead of a directory.
+			Path: cmp.Or(artifact.File, c.Path),
 		},
 		Helm: spec.Helm{
 			SkipSchema:     c.SkipSchema,
@@ -61,9 +65,10 @@ func (r *Renderer) encryptedInput(
 			APIVersions: release.Capabilities.APIVersions,
 		},
 		Component: spec.Component{
-			Name:           c.Namespace + "/" + c.Name,
-			Dependencies:   c.DependencyNames(),
-			Digest:         c.Digest(artifact.Digest),
+			Name:         c.Namespace + "/" + c.Name,
+			Dependencies: c.DependencyNames(),
+			Digest:       c.Digest(artifact.Digest),
+			// If Flux or component-operator has its own digest or revision for the source, templates see that one.
 			SourceDigest:   cmp.Or(artifact.ArchiveDigest, artifact.Digest),
 			SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
 		},
@@ -76,20 +81,23 @@ func (r *Renderer) encryptedInput(
 		Lookup:           r.Inputs.Lookups(ctx, c, own),
 		AnnotationPrefix: s.Options.AnnotationPrefix,
 	}
+
 	if directory, ok := c.Source.(source.Directory); ok {
 		input.Files.Directory = directory.Path
 	}
-	// A stored record does not tell an empty map from none.
+	// An empty map is nil after it was stored in the record. Both must give the same input, which is hashed.
 	if len(release.Generated) > 0 {
 		input.Generated = release.Generated
 	}
+	// Without Fetch, the sandbox refuses a kustomization that names a URL.
 	if c.AllowRemoteBases {
 		input.Fetch = source.Fetch
 	}
 	return sandbox.Input{Input: input, PostBuild: inputs.PostBuildOf(s, c, in), Source: artifact.URL}, artifact, nil
 }
 
-func (r *Renderer) decrypted(
+// withDecryptedFiles returns the input with its SOPS files decrypted, and with their texts marked as secret.
+func (r *Renderer) withDecryptedFiles(
 	ctx context.Context, c component.Component, in *inputs.Set, input sandbox.Input,
 ) (_ sandbox.Input, err error) {
 	input.Files.FS, input.Secrets.Decrypted, err = inputs.Decrypt(ctx, r.Inputs.Access, c, in, input.Files.FS)

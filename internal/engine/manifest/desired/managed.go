@@ -19,18 +19,19 @@ type managedTypes struct {
 	patterns   []component.TypePattern
 }
 
+// managedTypesOf collects the types that some manifests define. additional is the attribute additional_managed_types.
 func managedTypesOf(manifests []object.Manifest, additional []string) managedTypes {
-	brought := managedTypes{
+	ownTypes := managedTypes{
 		declared:   crd.DefinedTypes(manifests),
 		aggregated: map[schema.GroupVersion]bool{},
 		patterns:   component.ParseTypePatterns(additional),
 	}
 	for _, manifest := range manifests {
 		if manifest.Object.GroupVersionKind().GroupKind() == object.APIServiceKind {
-			brought.aggregated[servedByAPIService(manifest.Object)] = true
+			ownTypes.aggregated[servedByAPIService(manifest.Object)] = true
 		}
 	}
-	return brought
+	return ownTypes
 }
 
 // includes reports whether the component defines a type.

@@ -10,8 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// orderViolations returns the errors in the orders of objects that depend on a type or a Namespace
-// of the component (rules-plans.md, "Refusals").
+// orderViolations returns an error for each annotated order that cannot work (rules-plans.md, "Refusals"). An object
+// cannot be applied before its Namespace, CRD or APIService, nor be deleted after it. These three are cascade
+// roots: deleting one takes other objects along.
 func orderViolations(wants []*component.Want, prefix string) []error {
 	var problems []error
 	cascadeRoots := map[string]*component.Want{}
@@ -19,13 +20,16 @@ func orderViolations(wants []*component.Want, prefix string) []error {
 		if root := cascadeRootKey(want); root != "" {
 			cascadeRoots[root] = want
 			if want.Policies.PurgeOrder != nil {
+				// A purge order deletes an object in the course of the apply, and would take the others along.
 				problems = append(problems, orderError(want,
 					"a Namespace, CustomResourceDefinition or APIService cannot have a purge-order",
 					"Remove the annotation "+prefix+"/purge-order."))
 			}
 		}
 	}
+
 	for _, want := range wants {
+		// These are the keys that [cascadeRootKey] gives the object's Namespace, CRD and APIService.
 		for _, key := range []string{
 			"ns/" + want.ID.Namespace,
 			"type/" + want.ID.GroupKind().String(),
@@ -33,19 +37,20 @@ func orderViolations(wants []*component.Want, prefix string) []error {
 		} {
 			root := cascadeRoots[key]
 			if root == nil || root == want {
-				continue
+				continue // No other object of the component is that root.
 			}
+
 			if want.Policies.ApplyOrder < root.Policies.ApplyOrder {
 				problems = append(problems, orderError(want,
 					fmt.Sprintf("its apply-order %d is lower than that of %s (%d), which must exist first",
 						want.Policies.ApplyOrder, root.ID, root.Policies.ApplyOrder),
-					annotate(prefix+"/apply-order", root.Policies.ApplyOrder)))
+					adviseAnnotation(prefix+"/apply-order", root.Policies.ApplyOrder)))
 			}
 			if want.Policies.DeleteOrder > root.Policies.DeleteOrder {
 				problems = append(problems, orderError(want,
 					fmt.Sprintf("its delete-order %d is higher than that of %s (%d), whose deletion would also delete it",
 						want.Policies.DeleteOrder, root.ID, root.Policies.DeleteOrder),
-					annotate(prefix+"/delete-order", root.Policies.DeleteOrder)))
+					adviseAnnotation(prefix+"/delete-order", root.Policies.DeleteOrder)))
 			}
 		}
 	}
@@ -76,6 +81,6 @@ func orderError(want *component.Want, text, advice string) error {
 	}
 }
 
-func annotate(name string, order int) string {
+func adviseAnnotation(name string, order int) string {
 	return fmt.Sprintf("Give it the annotation %s: \"%d\".", name, order)
 }

@@ -15,7 +15,7 @@ import (
 // for numbers. All of them may be parts of names.
 var placeholders = [][2]string{{"unresolved", "notyetresolved"}, {"11111", "2222222"}}
 
-// renderWithPlaceholder renders the component with one value for all unknown variables.
+// renderWithPlaceholder renders the component with one value for all unknown variables of post_build.
 func (r *Renderer) renderWithPlaceholder(
 	ctx context.Context, c component.Component, release ReleaseState, value string,
 ) (*Rendered, error) {
@@ -24,8 +24,10 @@ func (r *Renderer) renderWithPlaceholder(
 	if err != nil {
 		return nil, err
 	}
+
 	rendered, err := r.Render(ctx, c, in, release, inputs.Lookup(ctx, r.Inputs.Access))
 	if err != nil {
+		// The placeholder may be the cause, so this says nothing about the rendering with the real values.
 		return nil, &fault.UnresolvedError{Err: err}
 	}
 	return rendered, nil
@@ -38,6 +40,7 @@ func resolvedWith(c component.Component, value string) component.Component {
 	if build.Substitute == nil {
 		build.Substitute = map[string]string{}
 	}
+
 	for _, name := range c.Unresolved {
 		build.Substitute[name] = value
 	}
@@ -50,6 +53,7 @@ func resolvedWith(c component.Component, value string) component.Component {
 // objects that depend on them. This does not work for values, because a template may do anything with a value. The
 // plan could then announce objects that the apply does not create, which Terraform reports as a bug.
 func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, error) {
+	// If a field refuses a text, as a port does, the next pair tries numbers.
 	var first, second *Rendered
 	var err error
 	for _, values := range placeholders {
@@ -64,14 +68,16 @@ func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, erro
 	if err != nil {
 		return Set{}, err
 	}
+
+	// An object depends on the variables if its digest differs between the two renderings.
 	usesUnknown := map[string]bool{}
-	other := map[string]string{}
+	secondDigests := map[string]string{}
 	for _, want := range second.Wants {
-		other[want.Key] = want.Digest
+		secondDigests[want.Key] = want.Digest
 	}
 	for _, want := range first.Wants {
-		digest, same := other[want.Key]
-		if !same {
+		digest, inBoth := secondDigests[want.Key]
+		if !inBoth {
 			return Set{}, &fault.UnresolvedError{
 				Err: fmt.Errorf("the names or the number of the objects of kind %s depend on the variables", want.ID.Kind),
 			}

@@ -11,12 +11,13 @@ import (
 func (s Set) Placements(namespace string) map[object.ID]object.ID {
 	ids := map[object.ID]object.ID{}
 	if s.Rendered == nil {
-		return ids
+		return ids // The plan could not render the source.
 	}
 	for _, want := range s.Rendered.Wants {
 		placed := want.ID
 		placed.Namespace = cmp.Or(want.ID.Namespace, namespace)
 		ids[placed] = want.ID
+
 		bare := want.ID
 		bare.Namespace = ""
 		ids[bare] = want.ID

@@ -12,9 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 )
 
-// randomJobs returns the Jobs of a chart whose names depend on a generated value or on the clock.
-// With Helm, each upgrade creates such a Job again.
-func (s *selfLookups) randomJobs(ctx context.Context, out *spec.Output) []object.ID {
+// findRandomJobs returns the Jobs of a chart whose names depend on a generated value or on the clock. With Helm, each
+// upgrade creates such a Job again. Hooks do not count, because their events say when they run.
+func (s *selfLookups) findRandomJobs(ctx context.Context, out *spec.Output) []object.ID {
 	var jobs []object.ID
 	for _, manifest := range out.Manifests {
 		if manifest.Hook == nil && manifest.ID().GroupKind() == object.JobKind {
@@ -22,30 +22,36 @@ func (s *selfLookups) randomJobs(ctx context.Context, out *spec.Output) []object
 		}
 	}
 	if len(jobs) == 0 || out.ChartName == "" || len(out.Generated) == 0 {
-		return nil
+		return nil // There is no Job, no chart, or no generated value that could be in a name.
 	}
-	// Certificates stay, because they are slow to generate.
+
+	// Render once more with new values, and see which names change. Certificates stay, because they are slow to
+	// generate. This output is never shown, so it needs no renderings with placeholders for secrets.
 	other := s.in
 	other.Secrets.Alternatives = nil
 	other.Generated = only(out.Generated, generated.Certificates(out.Generated))
 	again, err := sandbox.Render(ctx, other)
 	if err != nil || again == nil {
-		return nil
+		return nil // Nothing can be compared, so the Jobs count as ordinary ones.
 	}
+
+	// A short random name may come out the same by chance. The rendering then still marks it as nondeterministic.
 	known := again.IDs()
 	return slices.DeleteFunc(jobs, func(id object.ID) bool {
 		return known[id] && again.Nondeterministic[id] != component.NondeterministicIdentity
 	})
 }
 
-// withRepeatedJobs gives Jobs with random names the policies of an upgrade hook, unless annotations
-// say otherwise. They keep their names, so that plans stay known.
+// withRepeatedJobs gives Jobs with random names the policies of an upgrade hook: they are recreated whenever the source
+// or an input changes. They keep their first names, so that plans stay known.
 func (r Rendered) withRepeatedJobs(req Request, prefix string) *Rendered {
 	r.Wants = slices.Clone(r.Wants)
 	for i, want := range r.Wants {
-		if !slices.Contains(r.randomJobs, want.Rendered) || req.ranUnrepeated(want) {
+		if !slices.Contains(r.randomJobs, want.Rendered) || req.ranWithoutRepeatPolicies(want) {
 			continue
 		}
+
+		// The Job's own annotations win.
 		job := *want
 		if key, _ := object.Annotation(job.Object.GetAnnotations(), prefix, "update-policy"); key == "" {
 			job.Policies.Update = component.UpdateRecreate
@@ -58,12 +64,13 @@ func (r Rendered) withRepeatedJobs(req Request, prefix string) *Rendered {
 	return &r
 }
 
-// ranUnrepeated reports whether a Job of this revision has run without these policies, under an earlier
-// format of the record. They would change its digest, and run it again.
-func (req Request) ranUnrepeated(job *component.Want) bool {
+// ranWithoutRepeatPolicies reports whether an earlier version of the provider has run a Job in this revision, without
+// the policies of [Rendered.withRepeatedJobs]. Adding them now would change its digest, and run it again.
+func (req Request) ranWithoutRepeatPolicies(job *component.Want) bool {
 	if req.Record == nil || req.Record.Revision != req.Release.Revision {
-		return false
+		return false // The component is new or gets a new revision, so the Job is due anyway.
 	}
+	// With the policies, the recorded digest would also cover the component's generation.
 	item := req.Record.Find(job.ID)
 	return item != nil && item.Digest == record.StampWith(req.Record.Key, job.Digest)
 }

@@ -13,25 +13,31 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// noteSecrets makes sure that no message contains a value that the plan masks. Programs may log
-// such values, and the API server may quote them. Of a Secret, only what looks like a secret counts.
-// Other masked values count unless the plan shows them elsewhere.
+// noteSecrets tells the redactor of messages about the values that the plan masks. Programs may log such values,
+// and the API server may quote them.
 func noteSecrets(s *session.Access, rendered *Rendered) {
 	wants := slices.Concat(rendered.Wants, rendered.Awaited)
 	for _, hook := range rendered.Hooks {
 		wants = append(wants, hook.Want)
 	}
+
+	// Every plan prints the names of the objects, so redacting the words in them would hide nothing.
 	names := make([]string, len(wants))
 	for i, want := range wants {
 		names[i] = want.Key
 	}
 	s.Secrets.AllowWordsOf(names)
+
+	// masked are the JSON pointers to each object's masked fields, and hidden the texts in such fields.
 	masked := map[*component.Want][]string{}
 	hidden := map[string]bool{}
 	for _, want := range wants {
 		s.Secrets.Allow(want.ID.Name, want.ID.Namespace)
+		// The name of a Secret that a pod uses is no secret, even if it stands under a key such as "passwordSecret".
 		s.Secrets.Dismiss(object.SecretReferences(want.Object)...)
+		// What looks like a secret in a Secret's data is redacted even if the plan shows it elsewhere.
 		s.Secrets.AddChoices(object.SecretsIn(want.Object, names))
+
 		for _, text := range derivedData(want) {
 			hidden[text] = true
 		}
@@ -43,6 +49,8 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 			}
 		}
 	}
+
+	// A text is no secret if the plan shows it in an unmasked field, or in the name of an object.
 	for _, want := range wants {
 		for at, text := range jsonvalue.Texts(want.Object.Object) {
 			if hidden[text] && !fields.IsWithin(at.Pointer(), masked[want]) {
@@ -53,15 +61,17 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 	for _, word := range s.Secrets.AllowedWords() {
 		delete(hidden, word)
 	}
+
 	s.Secrets.AddChoices(slices.Collect(maps.Keys(hidden)))
 }
 
-// derivedData returns the values of a Secret that derive from secret inputs, whatever they look like. It leaves out
-// documents, in which the inputs themselves are found.
+// derivedData returns the decoded values of a Secret that derive from secret inputs, whatever they look like. It leaves
+// out values with several lines, such as a configuration file, because the inputs in them are redacted on their own.
 func derivedData(want *component.Want) []string {
 	if want.ID.GroupKind() != object.SecretKind {
 		return nil
 	}
+
 	var texts []string
 	derived := slices.Collect(maps.Keys(want.Secrets))
 	for key, value := range object.DataOf(want.Object) {
@@ -73,8 +83,8 @@ func derivedData(want *component.Want) []string {
 	return texts
 }
 
-// noteGenerated makes sure that no message contains a generated value, unless it is a part of the name
-// of an object.
+// noteGenerated makes sure that no message contains a generated value. It leaves out one that is a part of an
+// object's name, such as the random suffix of a Job, because messages must be able to name the object.
 func noteGenerated(s *session.Access, rendered *Rendered) {
 	texts := generated.Texts(rendered.Generated)
 	s.Secrets.AddChoices(slices.DeleteFunc(texts, func(text string) bool {

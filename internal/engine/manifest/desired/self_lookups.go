@@ -42,26 +42,32 @@ type selfLookups struct {
 	applied []appliedSecret
 }
 
-// render returns the objects as they are after the apply, including those that depend on new
-// values.
+// render returns the objects as the templates will render them after the apply, so that the next plan is empty.
+// renewal is nil unless stored values are replaced. If only some files fail, it returns both objects and an error.
 func (s *selfLookups) render(ctx context.Context, renewal *Renewal) (*spec.Output, error) {
 	if renewal != nil {
 		if err := s.renew(ctx, renewal); err != nil {
 			return nil, err
 		}
 	}
+
 	first, err := sandbox.Render(ctx, s.in)
-	if err != nil && ctx.Err() == nil && len(s.deleted()) > 0 {
+	if err != nil && ctx.Err() == nil && len(s.deletedSecrets()) > 0 {
+		// The chart may have failed because somebody has deleted the Secret with its password.
 		first, err = s.renderRestored(ctx, renewal, err)
 	}
 	if err != nil || first == nil {
 		return first, err
 	}
 	if s.alone {
+		// The first rendering has only served to find out which of their own objects the templates look up.
 		return s.renderAlone(ctx, first)
 	}
+
+	// The templates may have missed a Secret or ConfigMap that they render themselves. After the apply, they will
+	// find it, and perhaps render something else. So render again as if it existed.
 	settled := first
-	if s.view.expect(first, s.in.Release.Namespace) {
+	if s.view.expectRendered(first, s.in.Release.Namespace) {
 		again := s.in
 		again.Generated = first.Generated
 		second, err := sandbox.Render(ctx, again)
@@ -69,18 +75,23 @@ func (s *selfLookups) render(ctx context.Context, renewal *Renewal) (*spec.Outpu
 			// The source fails with the objects that it will find. So it will not be rendered like that.
 			return first, nil //nolint:nilerr // The first rendering is valid.
 		}
-		rendered := len(second.Manifests)
+
+		// Some templates omit an object once they find it. It must still be created, but is then never updated.
+		firstAdded := len(second.Manifests)
 		addMissing(second, first)
-		for i := rendered; i < len(second.Manifests); i++ {
+		for i := firstAdded; i < len(second.Manifests); i++ {
 			id := placedIn(second.Manifests[i].ID(), s.in.Release.Namespace)
 			second.Manifests[i].UnlessExists = s.view.expects(id)
 		}
+
+		// The second rendering was given the new values of the first, so it does not know that they are new.
 		if len(generated.Without(first.Generated, s.in.Generated)) > 0 {
 			markNondeterministic(second, first)
 		}
 		settled = second
 	}
-	return settled, s.keepExisting(ctx, settled, renewal)
+
+	return settled, s.addOmittedObjects(ctx, settled, renewal)
 }
 
 // renderAlone renders like a new installation, for which no object of the component exists yet. known
@@ -88,56 +99,63 @@ func (s *selfLookups) render(ctx context.Context, renewal *Renewal) (*spec.Outpu
 func (s *selfLookups) renderAlone(ctx context.Context, known *spec.Output) (*spec.Output, error) {
 	s.view.hide(s.view.found(known, s.in.Release.Namespace))
 	defer s.view.hide(nil)
+
+	// The caller only needs the generated values and their places, so secret fields need not be found.
 	again := s.in
 	again.Release.IsInstall = true
 	again.Secrets.Alternatives = nil
 	return sandbox.Render(ctx, again)
 }
 
-// keepExisting adds the objects that templates omit because they exist. They are not written again,
-// unless their values are renewed.
-func (s *selfLookups) keepExisting(ctx context.Context, out *spec.Output, renewal *Renewal) error {
+// addOmittedObjects adds the objects to out that templates omit because they exist, such as a Secret with a generated
+// password. They would be pruned otherwise. They are not written again, unless their values are renewed.
+func (s *selfLookups) addOmittedObjects(ctx context.Context, out *spec.Output, renewal *Renewal) error {
 	ids := s.view.unrendered(out, s.in.Release.Namespace, s.owns)
 	if len(ids) == 0 {
 		return nil
 	}
+
+	// Hide these objects, so that the templates render them.
 	s.view.hide(ids)
 	defer s.view.hide(nil)
 	again := s.in
 	again.Generated = out.Generated
-	without, err := sandbox.Render(ctx, again)
-	if err != nil || without == nil {
+	whenAbsent, err := sandbox.Render(ctx, again)
+	if err != nil || whenAbsent == nil {
 		// The source cannot be rendered without these objects, so it does not contain them.
 		return ctx.Err()
 	}
-	without.Manifests = slices.DeleteFunc(without.Manifests, func(manifest object.Manifest) bool {
+	whenAbsent.Manifests = slices.DeleteFunc(whenAbsent.Manifests, func(manifest object.Manifest) bool {
 		return !slices.Contains(ids, placedIn(manifest.ID(), s.in.Release.Namespace))
 	})
-	for i, manifest := range without.Manifests {
+
+	for i, manifest := range whenAbsent.Manifests {
 		id := placedIn(manifest.ID(), s.in.Release.Namespace)
 		if _, renewed := cmp.Or(renewal, &Renewal{}).Fields[id]; renewed {
 			continue
 		}
-		without.Manifests[i].UnlessExists = true
+		whenAbsent.Manifests[i].UnlessExists = true
 		if manifest.Hook != nil {
-			without.Manifests[i].Hook = manifest.Hook.AsInactive()
+			// A hook ignores UnlessExists. If it ran, it would replace the existing object.
+			whenAbsent.Manifests[i].Hook = manifest.Hook.AsInactive()
 		}
 	}
-	addMissing(out, without)
+	addMissing(out, whenAbsent)
 	return nil
 }
 
-// renew generates new values. Templates that look up their own Secrets generate nothing if they find
-// them. So the source is rendered like a new installation first, and then finds its Secrets with
-// the new values.
+// renew prepares the input and the view so that the next rendering has new values in place of those of the renewal.
 func (s *selfLookups) renew(ctx context.Context, renewal *Renewal) error {
 	s.in.Generated = maps.Clone(s.in.Generated)
 	for _, id := range renewal.Values {
 		delete(s.in.Generated, id)
 	}
 	if len(renewal.Fields) == 0 {
-		return nil
+		return nil // No object contains the old values, so templates cannot look them up.
 	}
+
+	// Templates that look up their own Secrets generate nothing if they find them. So hide these objects, and render
+	// the source like a new installation. This output is never shown, so secret fields need not be found.
 	s.view.hide(slices.Collect(maps.Keys(renewal.Fields)))
 	again := s.in
 	again.Release.IsInstall = true
@@ -148,15 +166,18 @@ func (s *selfLookups) renew(ctx context.Context, renewal *Renewal) error {
 		// The source cannot be installed as it is now. Templates still generate what they do not look up.
 		return ctx.Err()
 	}
+
+	// From now on, templates find the live objects with the new values in them, and copy these.
 	fresh := generated.Without(out.Generated, s.in.Generated)
 	s.in.Generated = out.Generated
 	for _, manifest := range out.Manifests {
 		id := placedIn(manifest.ID(), s.in.Release.Namespace)
 		fields, renewed := renewal.Fields[id]
 		if len(fields) == 0 {
-			fields = generated.FieldsOf(fresh, manifest.Object)
+			fields = generated.FieldsOf(fresh, manifest.Object) // The renewal names the whole object.
 		}
 		if renewed {
+			// The view can only change an object that it has read.
 			query := lookup.Query{
 				APIVersion: manifest.Object.GetAPIVersion(),
 				Kind:       id.Kind,
@@ -166,34 +187,38 @@ func (s *selfLookups) renew(ctx context.Context, renewal *Renewal) error {
 			if _, err := s.view.lookup(query); err != nil {
 				return err
 			}
-			s.view.replace(id, manifest.Object.Object, fields)
+			s.view.overrideFields(id, manifest.Object.Object, fields)
 		}
 	}
 	return nil
 }
 
-// secretFields returns the JSON pointers to values that derive from secret generated values,
-// because they change with them. It also masks such values in the notes of a chart.
-func (s *selfLookups) secretFields(ctx context.Context, out *spec.Output) map[object.ID][]string {
+// findGeneratedSecrets returns the JSON pointers to the fields that derive from generated values, such as a password
+// and its checksum, so that plans mask them. It also masks such values in the chart's notes in out.
+func (s *selfLookups) findGeneratedSecrets(ctx context.Context, out *spec.Output) map[object.ID][]string {
 	times := generated.Times(out.Generated)
+	// Nothing needs a mask if no field is printed, if no object depends on generated values, or if these are all times.
 	if s.in.Secrets.OnlyNamesShown || out.Independent || len(times) == len(out.Generated) {
 		return nil
 	}
+
+	// Render again with new values, except for the times, which are no secret. Whatever changes derives from them.
 	other := s.in
 	other.Generated = times
 	other.ForComparison = true
 	rendered, err := sandbox.Render(ctx, other)
 	if err != nil || rendered == nil {
-		rendered = &spec.Output{}
+		rendered = &spec.Output{} // No object can be compared, so all are searched below.
 	}
 	found := spec.Differences(out, rendered)
 	secret := generated.Without(out.Generated, times)
 	out.ChartInfo = out.ChartInfo.Masked(rendered.ChartInfo)
+
 	known := rendered.IDs()
 	for _, manifest := range out.All() {
 		id := manifest.ID()
 		if !known[id] {
-			// It cannot be compared, but the values themselves can be found.
+			// The other rendering lacks the object, perhaps because its name is random. So search it for the values.
 			found[id] = generated.FieldsOf(secret, manifest.Object)
 		}
 		found[id] = slices.DeleteFunc(found[id], namesObject)
@@ -207,7 +232,7 @@ func namesObject(pointer string) bool {
 	return spec.IsIdentity(pointer) && pointer != "/apiVersion" && pointer != "/kind"
 }
 
-// addMissing adds the objects that only the other rendering has, and what is secret in them.
+// addMissing adds the objects to out that only the other rendering has, with the pointers to their secret fields.
 func addMissing(out, other *spec.Output) {
 	has := out.IDs()
 	for _, manifest := range other.Manifests {
@@ -215,8 +240,9 @@ func addMissing(out, other *spec.Output) {
 		if has[id] {
 			continue
 		}
+
 		out.Manifests = append(out.Manifests, manifest)
-		out.Independent = false
+		out.Independent = false // The added object may contain generated values.
 		for i := range min(len(out.Secrets), len(other.Secrets)) {
 			out.Secrets[i] = withPointers(out.Secrets[i], id, other.Secrets[i][id])
 		}
@@ -237,8 +263,8 @@ func withPointers(all map[object.ID][]string, id object.ID, pointers []string) m
 	return all
 }
 
-// markNondeterministic marks the objects that depend on new values: those of the first rendering, and those
-// that differ between both.
+// markNondeterministic marks the objects of out that depend on newly generated values. These are the objects that
+// the first rendering has marked, and those that differ from it now that templates can look the values up.
 func markNondeterministic(out, first *spec.Output) {
 	if out.Nondeterministic == nil {
 		out.Nondeterministic = map[object.ID]component.Instability{}
@@ -246,6 +272,7 @@ func markNondeterministic(out, first *spec.Output) {
 	if out.NondeterministicFields == nil {
 		out.NondeterministicFields = map[object.ID][]string{}
 	}
+
 	maps.Copy(out.Nondeterministic, first.Nondeterministic)
 	maps.Copy(out.NondeterministicFields, first.NondeterministicFields)
 	for id, pointers := range spec.Differences(out, first) {
@@ -254,21 +281,24 @@ func markNondeterministic(out, first *spec.Output) {
 	}
 }
 
-// ownerOf returns a function that reports whether a live object belongs to a component. That includes
-// the objects of its Helm release, and those that its predecessor has left to it.
-func ownerOf(
+// ownershipCheck returns a function that reports whether a live object belongs to a component, or is about to.
+func ownershipCheck(
 	ctx context.Context, s *session.Access, c component.Component, release ReleaseState,
 ) func(*unstructured.Unstructured) bool {
 	return func(live *unstructured.Unstructured) bool {
 		if s.Cluster == nil {
 			return false
 		}
+
+		// A deleted component has left the object to its successor, or it is in the Helm release that is taken over.
 		if s.OwnerLabels().IsDisowned(live) || slices.Contains(release.Held, object.IDOf(live)) {
 			return true
 		}
 		if release.Creates && isLeftOver(s, c, live) {
 			return true
 		}
+
+		// Ownership labels name the cluster, too. Without its ID, the object is not known to be ours.
 		id, err := s.ProviderCluster().ID(ctx)
 		return err == nil && isOwned(ctx, s, component.NewOwner(id, c.Namespace, c.Name), release.record, live)
 	}
@@ -278,6 +308,7 @@ func ownerOf(
 func isOwned(
 	ctx context.Context, s *session.Access, owner component.Owner, rec *record.Record, live *unstructured.Unstructured,
 ) bool {
+	// With its entry in the inventory, an object is recognised even if a controller has overwritten its labels.
 	var item *record.Item
 	if rec != nil {
 		item = rec.Find(object.IDOf(live))
@@ -286,8 +317,8 @@ func isOwned(
 	return ours
 }
 
-// isLeftOver reports whether a chart has kept an object at a deletion, and the component may adopt it.
-// A replacement must plan the same objects before and after that deletion.
+// isLeftOver reports whether an object has outlived a deletion because of Helm's resource policy "keep", and the
+// component may adopt it. A replacement must plan the same objects before and after that deletion.
 func isLeftOver(s *session.Access, c component.Component, live *unstructured.Unstructured) bool {
 	annotations := live.GetAnnotations()
 	release := annotations["meta.helm.sh/release-name"]
@@ -296,22 +327,25 @@ func isLeftOver(s *session.Access, c component.Component, live *unstructured.Uns
 	if !isKept || ofOtherRelease {
 		return false
 	}
+
 	hasNoOwner := s.OwnerLabels().OwnerOf(live).Hash == ""
 	return hasNoOwner && c.Defaults.Adoption != component.AdoptNever
 }
 
 // NondeterministicSince returns the rendering with Nondeterministic set on the objects that differ from those of an
-// earlier one, because they depend on values that are new since then.
+// earlier one. The two must only differ in their generated values. The plan shows the marked fields as unknown.
 func (r Rendered) NondeterministicSince(before *Rendered) *Rendered {
 	known := map[string]*component.Want{}
 	for _, want := range before.Wants {
 		known[want.Key] = want
 	}
+
 	r.Wants = slices.Clone(r.Wants)
 	for i, want := range r.Wants {
 		marked := *want
 		was := known[want.Key]
 		if was == nil || was.Nondeterministic == component.NondeterministicIdentity {
+			// The object's very name is generated.
 			marked.Nondeterministic = component.NondeterministicIdentity
 			marked.NondeterministicFields = []string{"/metadata/name"}
 		} else {

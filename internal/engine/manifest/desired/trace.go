@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// WithQuestionsOf returns a trace that also has what another rendering has asked.
+// WithQuestionsOf returns a trace that also has the lookups, downloads and API versions that another rendering has
+// asked for. It is for a plan that rests on both renderings.
 func (t Trace) WithQuestionsOf(other Trace) Trace {
 	t.Calls = withMissing(t.Calls, other.Calls)
 	t.Queries = withMissing(t.Queries, other.Queries)

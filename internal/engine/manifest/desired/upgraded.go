@@ -13,16 +13,19 @@ func (r Rendered) withRecordedDigests(rec *record.Record) *Rendered {
 	if rec == nil {
 		return &r
 	}
+
 	r.Wants = slices.Clone(r.Wants)
 	items := rec.Keys()
 	stamper := record.Stamper{Key: rec.Key, Generation: rec.Generation}
 	for i, want := range r.Wants {
 		item := items[want.Key]
 		if item == nil || len(want.NewlyIgnored) == 0 {
-			continue
+			continue // The object is new, or earlier versions have computed the same digest.
 		}
+
+		// Compute the digest as an earlier version did. If the record has that one, the manifest has not changed.
 		former := *want
-		// An object that has a digest also has one with more of its fields.
+		// This cannot fail, because the manifest has got a digest before.
 		former.Digest, _ = object.DigestOf(withoutIgnored(want.Object, want.FormerlyIgnored()))
 		if item.Digest == stamper.Stamp(&former) {
 			r.Wants[i] = &former

@@ -18,45 +18,48 @@ import (
 // inputPause is the time between two checks for a missing input.
 const inputPause = time.Second
 
-// Await repeats a step of planning while objects that the component reads do not exist yet,
-// for up to its ready timeout. It is for plans that are applied at once: an operator of the same
-// run may create the objects.
+// Await repeats a step of planning while it fails only because objects that the component reads do not exist yet,
+// for up to the ready_timeout. It is for the plan that an apply makes: an operator of the same run may still
+// create the objects, such as a Secret for values_from.
 func Await(ctx context.Context, s *session.Access, c component.Component, step func() error) error {
 	waiting, cancel := context.WithTimeout(ctx, c.ReadyTimeout)
 	defer cancel()
 	tick := time.NewTicker(inputPause)
 	defer tick.Stop()
-	var told []string
+
+	var announced []string
 	for {
 		err := step()
 		absent := absentInputs(err)
 		if len(absent) == 0 {
-			return err
+			return err // The step has succeeded, or has a problem that waiting does not solve.
 		}
-		if !slices.Equal(absent, told) {
-			told = absent
+		// Tell the user once, and again whenever the list changes.
+		if !slices.Equal(absent, announced) {
+			announced = absent
 			s.Sink(c.Identity()).Emit(waiting,
 				progress.Waiting("for %s, which does not exist yet", phrase.Listed(absent)))
 		}
+
 		select {
 		case <-waiting.Done():
 			if ctx.Err() != nil {
-				return fault.InterruptedAt(ctx, err)
+				return fault.InterruptedAt(ctx, err) // The run has ended before the ready_timeout.
 			}
-			return waitedFor(err, c.ReadyTimeout)
+			return withWaitingTime(err, c.ReadyTimeout)
 		case <-tick.C:
 		}
 	}
 }
 
-// waitedFor adds to the errors of missing inputs how long the apply has waited for them.
-func waitedFor(err error, timeout time.Duration) error {
+// withWaitingTime adds to the errors of missing inputs how long the apply has waited for them.
+func withWaitingTime(err error, timeout time.Duration) error {
 	var problems []error
 	for _, problem := range object.Problems(err) {
 		if missing := new(fault.MissingInputError); errors.As(problem, &missing) {
-			told := *missing
-			told.What += fmt.Sprintf(" The apply waited %s for it (ready_timeout).", timeout)
-			problem = &told
+			extended := *missing
+			extended.What += fmt.Sprintf(" The apply waited %s for it (ready_timeout).", timeout)
+			problem = &extended
 		}
 		problems = append(problems, problem)
 	}
@@ -69,6 +72,7 @@ func absentInputs(err error) []string {
 	var absent []string
 	for _, problem := range object.Problems(err) {
 		var missing *fault.MissingInputError
+		// Absent is empty if the input may exist but cannot be read, for example without a permission.
 		if !errors.As(problem, &missing) || missing.Absent == "" {
 			return nil
 		}

@@ -17,7 +17,7 @@ const maxBases = 100
 // baseReader adds the bases in git that a kustomization refers to.
 type baseReader struct {
 	component component.Component
-	// readable returns the files of a repository as [render.Needs] can read them.
+	// readable decrypts the files of a repository on demand, so that their kustomizations can be parsed.
 	readable func(fs.FS) fs.FS
 	// fetched are the repositories so far. Folders of one branch must come from one commit.
 	fetched map[component.GitBase]*source.Artifact
@@ -26,15 +26,17 @@ type baseReader struct {
 // addTo adds the needed files of bases to a selection, and those of their own bases.
 func (r baseReader) addTo(ctx context.Context, selection *source.Selection, bases []component.GitBase) error {
 	seen := map[string]bool{}
+	// bases is a queue, which grows by the bases of each base.
 	for i := 0; i < len(bases); i++ {
 		base := bases[i]
 		if seen[base.Folder] {
-			continue
+			continue // Several kustomizations may name the same base, even in a cycle.
 		}
 		seen[base.Folder] = true
 		if len(seen) > maxBases {
 			return fmt.Errorf("the kustomization has more than %d bases in git. Split it into several components", maxBases)
 		}
+
 		further, err := r.add(ctx, selection, base)
 		if err != nil {
 			return fmt.Errorf("the base %s cannot be read: %w", base.Name, err)
@@ -44,22 +46,26 @@ func (r baseReader) addTo(ctx context.Context, selection *source.Selection, base
 	return nil
 }
 
-// add adds one base, and returns those that it refers to. It leaves a single file to the rendering.
+// add fetches one base, adds its needed files to the selection, and returns the bases that it refers to.
 func (r baseReader) add(ctx context.Context, selection *source.Selection, base component.GitBase) ([]component.GitBase, error) {
-	var noFile error
+	// Some URLs can name a file as well as a repository. The file wins, and the rendering downloads it itself.
+	var fileErr error
 	if base.OrFile != "" {
-		noFile = checkManifestsAt(ctx, base.OrFile)
-		if noFile == nil {
+		fileErr = checkManifestsAt(ctx, base.OrFile)
+		if fileErr == nil {
 			return nil, nil
 		}
 	}
+
 	whole, err := r.fetch(ctx, base)
 	switch {
-	case err != nil && noFile != nil:
-		return nil, fmt.Errorf("as a file: %w. As a git repository: %w", noFile, err)
+	case err != nil && fileErr != nil:
+		// Nothing says which of the two the user has meant, so report both errors.
+		return nil, fmt.Errorf("as a file: %w. As a git repository: %w", fileErr, err)
 	case err != nil:
 		return nil, err
 	}
+
 	needs, err := kustomize.NeedsOfBase(r.readable(whole.FS), base.Path)
 	if err != nil {
 		return nil, err
@@ -71,12 +77,13 @@ func (r baseReader) add(ctx context.Context, selection *source.Selection, base c
 	return needs.Bases, selection.Add(base.Folder, used)
 }
 
+// fetch returns all files of the repository of a base. It fetches each ref of a repository only once.
 func (r baseReader) fetch(ctx context.Context, base component.GitBase) (whole *source.Artifact, err error) {
 	key := component.GitBase{Repository: base.Repository, Ref: base.Ref, Submodules: base.Submodules}
 	if r.fetched[key] == nil {
 		repositories := r.component.Bases
 		if repositories == nil {
-			repositories = source.Downloader{}
+			repositories = source.Downloader{} // It has neither credentials nor a cache.
 		}
 		r.fetched[key], err = repositories.FetchBase(ctx, base)
 	}

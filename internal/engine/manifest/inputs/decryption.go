@@ -10,7 +10,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// readKeys reads the keys for encrypted files.
+// readKeys stores the keys for SOPS files in in.keys, if the component has a decryption block. These are the keys of
+// the provider's configuration, followed by those in the Secret that the block names, if any.
 func readKeys(ctx context.Context, s *session.Access, c component.Component, in *Set) error {
 	if c.Decryption == nil {
 		return nil
@@ -19,6 +20,7 @@ func readKeys(ctx context.Context, s *session.Access, c component.Component, in 
 	if c.Decryption.Secret == nil {
 		return nil
 	}
+
 	data, err := ReadReference(ctx, s, "decryption", *c.Decryption.Secret)
 	if err != nil {
 		return err
@@ -27,12 +29,15 @@ func readKeys(ctx context.Context, s *session.Access, c component.Component, in 
 	if err != nil {
 		return &fault.InputError{Field: "decryption", Err: err}
 	}
+
+	// The lists are copied, because all components share those of the provider.
 	in.keys.Age = append(append([]string{}, in.keys.Age...), keys.Age...)
 	in.keys.PGP = append(append([]string{}, in.keys.PGP...), keys.PGP...)
 	return nil
 }
 
-// Decrypt returns the files of a source in decrypted form, with the texts that must not be printed.
+// Decrypt returns the files of a source with SOPS files decrypted, and the texts that were encrypted. It has these
+// texts redacted in all later messages. Without a decryption block, the files stay as they are.
 func Decrypt(
 	ctx context.Context, s *session.Access, c component.Component, in *Set, source fs.FS,
 ) (fs.FS, []string, error) {

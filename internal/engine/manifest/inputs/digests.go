@@ -14,39 +14,47 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
-// form is a selection of files, which has two valid digests: its own, and that of the whole source.
-type form struct {
+// variant is one way to select the files that a component needs. Two digests can stand for it: its own, and that of
+// the whole source.
+type variant struct {
 	*source.Selection
+	// wholeDigest may read all files of the source, so it is only called if needed.
 	wholeDigest func() string
 }
 
-// forms are the selections that a digest in a state or in source_digest can stand for. The first one is the
-// same on every machine. Earlier versions of the provider have stored the digests of the exact one.
-type forms []form
+// variants are the selections that a digest in the state or in source_digest can stand for. The first one is
+// preferred. If there are two, the first is portable: it is the same on every machine, without CRLF and files such as
+// .DS_Store. The second has the exact bytes, whose digests earlier versions of the provider have stored.
+type variants []variant
 
-func formsOf(
+// variantsOf returns the variants of exact, which has the needed files of the source whole, byte for byte.
+func variantsOf(
 	ctx context.Context, c component.Component, in *Set, whole *source.Artifact, exact *source.Selection,
-) forms {
+) variants {
 	input := spec.Input{Files: spec.Files{FS: exact.FS, Path: c.Path}, Values: in.Values}
 	isFile := tree.New(input.Files).IsFile()
-	formOf := func(selection *source.Selection) form {
+	variantOf := func(selection *source.Selection) variant {
 		if isFile {
-			// The other files never count.
-			return form{selection, func() string { return selection.Digest }}
+			// path names a single file, so the other files of the source never count.
+			return variant{selection, func() string { return selection.Digest }}
 		}
-		return form{selection, sync.OnceValue(selection.WholeDigest)}
+		return variant{selection, sync.OnceValue(selection.WholeDigest)}
 	}
-	all := forms{formOf(exact)}
-	// The cluster stores the files of a blueprint, under their exact digest.
+
+	all := variants{variantOf(exact)}
+	// The cluster stores the files of a blueprint under their exact digest. And files that are portable
+	// already need no second variant.
 	isBlueprint := whole.Digest != "" && !whole.Inline
 	if isBlueprint || exact.IsPortable() {
 		return all
 	}
+
+	// CRLF counts as LF only in files that are merely parsed. Finding these files needs the decrypted templates.
 	if c.Decryption != nil {
 		input.Files.FS = decrypt.OnDemand(ctx, exact.FS, in.keys)
 	}
 	portable := exact.Portable(usesWithValues{render.UsesOf(input), valuesFilesOf(c)})
-	return append(forms{formOf(portable)}, all...)
+	return append(variants{variantOf(portable)}, all...)
 }
 
 // usesWithValues adds the values files to those whose line ends do not count.
@@ -55,18 +63,20 @@ type usesWithValues struct {
 	valuesFiles []string
 }
 
-// IsOnlyParsed implements [source.FileUses].
+// IsOnlyParsed implements [source.FileUses]. A values file is only parsed, unless a template also reads it by name.
 func (u usesWithValues) IsOnlyParsed(name string) bool {
 	return u.FileUses.IsOnlyParsed(name) || (slices.Contains(u.valuesFiles, name) && !u.IsNamed(name))
 }
 
-// with returns the files that a digest stands for; nil if it is that of other files.
-func (all forms) with(digest string) fs.FS {
+// filesWithDigest returns the files that a digest stands for; nil if it is that of other files.
+func (all variants) filesWithDigest(digest string) fs.FS {
 	for _, f := range all {
 		if f.Digest == digest {
 			return f.FS
 		}
 	}
+
+	// The digests of the whole source come last, because they are expensive.
 	for _, f := range all {
 		if f.wholeDigest() == digest {
 			return f.FS
@@ -75,22 +85,25 @@ func (all forms) with(digest string) fs.FS {
 	return nil
 }
 
-// preferring returns the files to render and their digest, which is the applied one as long as that is valid.
-// asWhole says that all files of the source count.
-func (all forms) preferring(applied string, asWhole bool) (files fs.FS, digest string) {
+// choose returns the files to render, and their digest. That stays applied, the digest in the state, as long as it
+// describes the source, because a new digest runs the upgrade hooks. applied is empty for a create.
+// asWhole says that all files of the source count, as with source.files and blueprints.
+func (all variants) choose(applied string, asWhole bool) (files fs.FS, digest string) {
 	if applied != "" {
-		// For such a source, the digest of a selection would hide a change of the other files.
-		files := all.with(applied)
+		// If all files count, the digest of a selection will not do: it would hide a change of the other files.
+		files := all.filesWithDigest(applied)
 		if files != nil && (!asWhole || all.isWhole(applied)) {
 			return files, applied
 		}
 	}
+
 	if asWhole {
 		return all[0].FS, all[0].wholeDigest()
 	}
 	return all[0].FS, all[0].Digest
 }
 
-func (all forms) isWhole(digest string) bool {
-	return slices.ContainsFunc(all, func(f form) bool { return f.wholeDigest() == digest })
+// isWhole reports whether a digest is that of the whole source.
+func (all variants) isWhole(digest string) bool {
+	return slices.ContainsFunc(all, func(f variant) bool { return f.wholeDigest() == digest })
 }

@@ -26,29 +26,35 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	if known := in.files[applied]; known != nil {
 		return known, nil
 	}
+
 	whole, err := in.open(ctx, c)
 	if err != nil {
 		return nil, err
 	}
+	// File is set if the source is a single file instead of a directory.
 	c.Path = cmp.Or(whole.File, c.Path)
 	selection, err := selectFiles(ctx, c, in, whole)
 	if err != nil {
 		return nil, err
 	}
-	forms := formsOf(ctx, c, in, whole, selection)
+
+	// The same files can have several valid digests, for example with and without Windows line ends.
+	// A source that brings its own digest, as source.files and blueprints do, counts with all of its files.
+	candidates := variantsOf(ctx, c, in, whole, selection)
 	used := *whole
 	wholeTree := tree.New(spec.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline})
 	used.Notes = slices.Concat(whole.Notes, plain.SkippedTemplates(wholeTree))
-	used.FS, used.Digest = forms.preferring(applied, whole.Digest != "")
-	if want := c.SourceDigest; want != "" && forms.with(want) == nil {
-		return nil, unexpected(whole.URL, "source_digest", want, used.Digest)
+	used.FS, used.Digest = candidates.choose(applied, whole.Digest != "")
+	if want := c.SourceDigest; want != "" && candidates.filesWithDigest(want) == nil {
+		return nil, mismatchError(whole.URL, "source_digest", want, used.Digest)
 	}
+
 	// At the end of an apply, the new digest is the applied one.
 	in.files = map[string]*source.Artifact{applied: &used, used.Digest: &used}
 	return &used, nil
 }
 
-// open returns all files of the source.
+// open loads the source with all of its files, unless that was done for the values files already.
 func (in *Set) open(ctx context.Context, c component.Component) (*source.Artifact, error) {
 	if in.opened != nil {
 		return in.opened, nil
@@ -57,13 +63,15 @@ func (in *Set) open(ctx context.Context, c component.Component) (*source.Artifac
 	if err != nil {
 		return nil, &fault.InputError{Field: "source", Err: err}
 	}
+
 	if c.SourceRevision != "" && c.SourceRevision != whole.Revision {
-		return nil, unexpected(whole.URL, "source_revision", c.SourceRevision, cmp.Or(whole.Revision, "no revision"))
+		return nil, mismatchError(whole.URL, "source_revision", c.SourceRevision, cmp.Or(whole.Revision, "no revision"))
 	}
 	if whole.File != "" && path.Clean(c.Path) != "." {
 		return nil, &fault.InputError{Field: "path", Err: fmt.Errorf("directory names the file %q, so it has no %q. Remove path", whole.File, c.Path)}
 	}
 	if c.Path == "" {
+		// An archive from `helm package` has the chart in a folder, which the user need not name.
 		whole = packagedChart(whole)
 	}
 	return whole, nil
@@ -89,6 +97,7 @@ func selectFiles(ctx context.Context, c component.Component, in *Set, whole *sou
 		return nil, fault.SourceErrors(err)
 	}
 	needs.ValuesFiles = valuesFilesOf(c)
+
 	selection, err := source.Select(ctx, whole, needs, c.Charts)
 	if err == nil && c.AllowRemoteBases {
 		bases := baseReader{component: c, readable: readable, fetched: map[component.GitBase]*source.Artifact{}}
@@ -105,10 +114,12 @@ func packagedChart(whole *source.Artifact) *source.Artifact {
 	if !whole.Packaged {
 		return whole
 	}
+
 	entries, err := fs.ReadDir(whole.FS, ".")
 	if err != nil || len(entries) != 1 || !tree.New(spec.Files{FS: whole.FS, Path: entries[0].Name()}).IsChart() {
 		return whole
 	}
+
 	chart := *whole
 	chart.FS, err = fs.Sub(whole.FS, entries[0].Name())
 	if err != nil {
@@ -117,7 +128,8 @@ func packagedChart(whole *source.Artifact) *source.Artifact {
 	return &chart
 }
 
-func unexpected(url, attribute, want, is string) error {
+// mismatchError says that the source is not at the revision or digest that an attribute demands.
+func mismatchError(url, attribute, want, is string) error {
 	return &fault.InputError{
 		Field: attribute,
 		Err: fmt.Errorf("%s is at %s, but %s expects %s. To update the component, change %[3]s",

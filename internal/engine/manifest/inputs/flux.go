@@ -28,9 +28,10 @@ type FluxSource struct {
 	access    *session.Access
 	cache     *source.Cache
 	component component.Identity
-	// readyTimeout is how long the object may take to become ready.
+	// readyTimeout is how long the object may take to become ready. It is zero except in an apply.
 	readyTimeout time.Duration
-	pin          source.Pin
+	// pin is the revision to load; empty until [FluxSource.At] has fixed one.
+	pin source.Pin
 }
 
 // FluxKinds are the kinds of Flux sources that have files.
@@ -46,13 +47,15 @@ func (f FluxSource) Reference() source.Reference {
 func (f FluxSource) Resolve(ctx context.Context) (source.Pin, error) {
 	live, served, err := f.read(ctx)
 	if err == nil && f.readyTimeout > 0 {
+		// This is an apply, whose run may just have created the object.
 		live, err = f.await(ctx, live, served)
 	}
 	if err != nil {
 		return source.Pin{}, err
 	}
+
 	if result := fluxStatus(live); result.State != status.Ready {
-		return source.Pin{}, f.missing("is not ready: %s.", strings.TrimSuffix(result.Message, "."))
+		return source.Pin{}, f.missingError("is not ready: %s.", strings.TrimSuffix(result.Message, "."))
 	}
 	artifact, err := f.artifactIn(live)
 	return source.Pin{Reference: f.Reference().Name, Revision: artifact.revision, Digest: artifact.digest}, err
@@ -67,12 +70,14 @@ func (f FluxSource) At(pin source.Pin) source.Source {
 // Load fetches the files of the revision.
 func (f FluxSource) Load(ctx context.Context) (*source.Artifact, error) {
 	if f.pin.Digest == "" {
+		// No revision is fixed yet, so take the current one.
 		pin, err := f.Resolve(ctx)
 		if err != nil {
 			return nil, err
 		}
 		return f.At(pin).Load(ctx)
 	}
+
 	return source.FluxArtifact{
 		Object:   f.id().String(),
 		Revision: f.pin.Revision,
@@ -83,7 +88,8 @@ func (f FluxSource) Load(ctx context.Context) (*source.Artifact, error) {
 	}.Load(ctx)
 }
 
-// connected returns the source with the access that it needs if it is in the cluster.
+// connected gives a Flux source the access to the cluster that it needs. Other sources stay as they are.
+// readyTimeout is how long to wait for the object; zero for not at all.
 func (r *Reader) connected(
 	from source.Source, component component.Identity, readyTimeout time.Duration,
 ) source.Source {
@@ -112,8 +118,10 @@ func (f FluxSource) locate(ctx context.Context) (source.FluxPlace, error) {
 		return source.FluxPlace{}, fmt.Errorf("the source has changed from %s to %s in the meantime, and Flux does not keep old "+
 			"revisions. Run terraform plan again", f.pin.Revision, artifact.revision)
 	}
+
 	place := source.FluxPlace{URL: artifact.url}
 	if service, ok := cluster.ServiceOf(artifact.url); ok {
+		// Flux's URL names a Service, which is usually out of reach from here. The API server can proxy the download.
 		place.Through = func(ctx context.Context, limit int64) ([]byte, error) {
 			return f.access.Cluster.FromService(ctx, service, limit)
 		}
@@ -121,32 +129,35 @@ func (f FluxSource) locate(ctx context.Context) (source.FluxPlace, error) {
 	return place, nil
 }
 
-// read returns the object and its type.
+// read returns the live object and its type. What the run may still bring about, such as the cluster, Flux, a
+// permission or the object itself, is reported as a missing input.
 func (f FluxSource) read(ctx context.Context) (*unstructured.Unstructured, object.Type, error) {
 	if f.access == nil || f.access.Cluster == nil {
-		return nil, object.Type{}, f.missing("cannot be read before the cluster is known.")
+		return nil, object.Type{}, f.missingError("cannot be read before the cluster is known.")
 	}
-	served, err := f.served(ctx)
+
+	served, err := f.servedType(ctx)
 	if err != nil && cluster.ReasonOf(err) == cluster.NotServed {
-		return nil, served, f.missing("cannot be read: %s. Install Flux's source-controller, or add the resource that installs it to "+
+		return nil, served, f.missingError("cannot be read: %s. Install Flux's source-controller, or add the resource that installs it to "+
 			"depends_on.", err)
 	}
 	if err != nil {
 		return nil, served, f.access.ConnectionError(err)
 	}
+
 	live, err := f.access.Get(ctx, served, f.id())
 	switch {
 	case err != nil && cluster.ReasonOf(err) == cluster.Forbidden:
-		return nil, served, f.missing("cannot be read: %s", f.access.ServerText(f.id(), err))
+		return nil, served, f.missingError("cannot be read: %s", f.access.ServerText(f.id(), err))
 	case err == nil && live == nil:
-		return nil, served, f.missing("does not exist. Create it, or add the resource that creates it to depends_on.")
+		return nil, served, f.missingError("does not exist. Create it, or add the resource that creates it to depends_on.")
 	}
 	return live, served, err
 }
 
-// served returns the type of the object in any version. During an apply it looks twice, because the
+// servedType returns the type of the object in any version. During an apply it looks twice, because the
 // run may just have installed Flux.
-func (f FluxSource) served(ctx context.Context) (object.Type, error) {
+func (f FluxSource) servedType(ctx context.Context) (object.Type, error) {
 	kind := schema.GroupVersionKind{Group: fluxGroup, Version: "v1", Kind: f.Kind}
 	served, err := f.access.Cluster.Catalog.AnyTypeFor(ctx, kind)
 	if err != nil && cluster.ReasonOf(err) == cluster.NotServed && f.readyTimeout > 0 {
@@ -156,22 +167,28 @@ func (f FluxSource) served(ctx context.Context) (object.Type, error) {
 	return served, err
 }
 
-// await returns the object when its controller has finished, or when the time is over.
+// await returns the object when its controller has finished with it, or when readyTimeout is over. The caller finds
+// out whether it is ready.
 func (f FluxSource) await(
 	ctx context.Context, live *unstructured.Unstructured, served object.Type,
 ) (*unstructured.Unstructured, error) {
 	if fluxStatus(live).State != status.InProgress {
 		return live, nil
 	}
+
 	waitCtx, cancel := context.WithTimeout(ctx, f.readyTimeout)
 	defer cancel()
 	f.access.Sink(f.component).Emit(waitCtx, progress.Waiting("for its source %s", f.id()))
+
+	// The watch only has metadata, so the object is read again at each change.
 	var problem error
 	err := f.access.Cluster.AwaitMetadata(waitCtx, served, f.Namespace, "", func([]metav1.PartialObjectMetadata) bool {
-		// The last call comes after the timeout.
+		// This uses ctx instead of waitCtx, because the last call comes after the timeout.
 		live, _, problem = f.read(ctx)
 		return problem != nil || fluxStatus(live).State != status.InProgress
 	})
+
+	// Only an interruption and an expired login are errors of the wait. A timeout is not.
 	if ctx.Err() != nil {
 		return nil, fault.Interrupted(ctx)
 	}
@@ -198,7 +215,7 @@ func (f FluxSource) artifactIn(live *unstructured.Unstructured) (fluxArtifact, e
 	}
 	artifact := fluxArtifact{url: text("url"), digest: text("digest"), revision: text("revision")}
 	if artifact.url == "" || artifact.digest == "" {
-		return artifact, f.missing("has no artifact with a URL and a digest in its status.")
+		return artifact, f.missingError("has no artifact with a URL and a digest in its status.")
 	}
 	return artifact, nil
 }
@@ -207,7 +224,9 @@ func (f FluxSource) id() object.ID {
 	return object.ID{Group: fluxGroup, Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
 }
 
-func (f FluxSource) missing(format string, args ...any) error {
+// missingError returns the error for a Flux source that cannot be used yet. format continues a sentence that begins
+// with the object's name.
+func (f FluxSource) missingError(format string, args ...any) error {
 	return &fault.MissingInputError{
 		Field: fluxField,
 		What:  fmt.Sprintf("%s, referenced by %s, "+format, append([]any{f.id(), fluxField}, args...)...),

@@ -22,6 +22,8 @@ var errOtherCluster = errors.New("templates cannot read other clusters, because 
 // the cluster of the component, and can be nil.
 func (r *Reader) Lookups(ctx context.Context, c component.Component, own lookup.Func) lookup.Func {
 	return func(q lookup.Query) (map[string]any, error) {
+		// A template can ask the component's cluster, the provider's main cluster, or one for which it passes a
+		// kubeconfig. Only the last needs the user's consent, so that case comes after the other two.
 		switch target := r.ClusterOf(q); {
 		case target == lookup.Own:
 			return own.Ask(q)
@@ -30,6 +32,7 @@ func (r *Reader) Lookups(ctx context.Context, c component.Component, own lookup.
 		case !c.AllowKubeconfigLookups:
 			return nil, errOtherCluster
 		}
+
 		other, err := r.connect(q.Kubeconfig)
 		if err != nil {
 			return nil, err
@@ -41,7 +44,8 @@ func (r *Reader) Lookups(ctx context.Context, c component.Component, own lookup.
 // HasSeparateMain reports whether localLookup reads another cluster than that of the component.
 func (r *Reader) HasSeparateMain() bool { return r.Main != nil && r.Main.Cluster != nil }
 
-// ClusterOf returns the cluster that answers a query.
+// ClusterOf returns the cluster that answers a query. That is the component's own one also for localLookup, unless
+// the provider's main cluster is a separate one.
 func (r *Reader) ClusterOf(q lookup.Query) lookup.Cluster {
 	if q.Cluster == lookup.Main && !r.HasSeparateMain() {
 		return lookup.Own
@@ -67,6 +71,8 @@ func lookupObject(ctx context.Context, s *session.Access, q lookup.Query) (map[s
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
+
+	// As in Helm, an empty name asks for a list.
 	if q.Name == "" {
 		return lookupList(ctx, s, served, q.Namespace)
 	}
@@ -79,11 +85,13 @@ func lookupObject(ctx context.Context, s *session.Access, q lookup.Query) (map[s
 	return live.Object, nil
 }
 
+// lookupList returns the objects of a type as a List, in the form that Helm's lookup has.
 func lookupList(ctx context.Context, s *session.Access, served object.Type, namespace string) (map[string]any, error) {
 	list, err := s.Cluster.List(ctx, served, namespace, "")
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
+
 	items := make([]any, len(list))
 	for i := range list {
 		noteLookedUp(s, &list[i])
@@ -96,12 +104,14 @@ func lookupList(ctx context.Context, s *session.Access, served object.Type, name
 	}, nil
 }
 
-// noteLookedUp keeps the data of a Secret out of all messages. Charts look up their own Secrets to keep a
-// password, and that does not turn the words beside it into secret inputs.
+// noteLookedUp keeps the data of a looked-up Secret out of all messages. It does nothing for other kinds.
 func noteLookedUp(s *session.Access, live *unstructured.Unstructured) {
 	if s.OwnerLabels().OwnerOf(live).Hash == "" {
+		// No component owns the Secret, so any of its values may be secret.
 		s.Secrets.AddChoices(object.SecretData(live))
 	} else {
+		// Charts look up their own Secrets to keep a password. That does not make the user name beside it a secret,
+		// so only what looks like one counts.
 		s.Secrets.AddChoices(object.SecretsIn(live, []string{live.GetNamespace(), live.GetName()}))
 	}
 }
@@ -123,14 +133,17 @@ func ExplainAbsent(ctx context.Context, s *session.Access, err error) error {
 		var absent *lookup.AbsentError
 		switch {
 		case !errors.As(problem, &absent):
+			// Any other error stays as it is.
 		case s.Cluster == nil:
+			// This comes before the next case, which asks the cluster.
 			problems[i] = &fault.MissingInputError{
 				Field: component.SourceInput,
 				What:  problem.Error() + ". Templates can only look up objects when the cluster is known.",
 			}
-		case mayBeBrought(ctx, s, schema.FromAPIVersionAndKind(absent.APIVersion, absent.Kind)):
+		case mayBeCreatedInRun(ctx, s, schema.FromAPIVersionAndKind(absent.APIVersion, absent.Kind)):
 			problems[i] = &fault.MissingInputError{
-				Field:  component.SourceInput,
+				Field: component.SourceInput,
+				// With Absent, an apply waits for the object.
 				Absent: absent.Kind + " that a template looks up",
 				What:   problem.Error() + ". Create it, or add the resource that creates it to depends_on.",
 			}
@@ -139,13 +152,14 @@ func ExplainAbsent(ctx context.Context, s *session.Access, err error) error {
 	return errors.Join(problems...)
 }
 
-// mayBeBrought reports whether another resource of the run may create objects of a kind. This is
+// mayBeCreatedInRun reports whether another resource of the run may create objects of a kind. This is
 // impossible for a kind of Kubernetes itself that the cluster does not serve.
-func mayBeBrought(ctx context.Context, s *session.Access, gvk schema.GroupVersionKind) bool {
+func mayBeCreatedInRun(ctx context.Context, s *session.Access, gvk schema.GroupVersionKind) bool {
 	_, err := s.Cluster.Catalog.TypeFor(ctx, gvk)
 	if err == nil || cluster.ReasonOf(err) != cluster.NotServed {
-		return true
+		return true // The kind is served, or nothing is known to the contrary.
 	}
+
 	// Discover the types again next time, because the kind may have been added.
 	s.Cluster.Catalog.ForgetTypes(ctx)
 	return !object.IsBuiltin(gvk.Group)

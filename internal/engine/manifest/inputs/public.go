@@ -11,11 +11,13 @@ import (
 // keys, and masks the values that they override.
 func (in *Set) PublicValues(secrets *redact.Redactor) map[string]any {
 	if in == nil || len(in.public) == 0 {
-		return nil
+		return nil // The inputs were not read, or there are no public values.
 	}
+
 	redacted := secrets.Values(in.public)
 	for at, leaf := range jsonvalue.Leaves(in.public) {
 		pointer := at.Pointer()
+		// If the merged values have something else here, a secret input has overridden this one.
 		used, _ := jsonvalue.ValueAt(in.Values, pointer)
 		if leaf != nil && !reflect.DeepEqual(used, leaf) {
 			jsonvalue.SetValueAt(redacted, pointer, redact.Redacted)
@@ -24,7 +26,8 @@ func (in *Set) PublicValues(secrets *redact.Redactor) map[string]any {
 	return redacted
 }
 
-// HasSecrets reports whether an input is secret, or has the key of a credential.
+// HasSecrets reports whether an input is secret, or has a key that suggests a secret, such as "password".
+// in may be nil.
 func (in *Set) HasSecrets() bool {
 	return in != nil && (len(in.Sensitive) > 0 || len(redact.Credentials(in.Values)) > 0)
 }

@@ -13,8 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// ReadReference reads the data of a Secret or ConfigMap. It returns nil if the object is optional
-// and missing.
+// ReadReference reads the data of a Secret or ConfigMap. It returns nil if the object is optional and missing.
+// field is the attribute that refers to it, for errors.
+//
+// The run may still create the cluster, the permission or the object. So the lack of each is a
+// [*fault.MissingInputError], which lets a plan go on with unknown objects.
 func ReadReference(
 	ctx context.Context, s *session.Access, field string, ref component.Reference,
 ) (map[string][]byte, error) {
@@ -24,6 +27,7 @@ func ReadReference(
 			What:  fmt.Sprintf("%s, referenced by %s, cannot be read before the cluster is known.", ref, field),
 		}
 	}
+
 	id := object.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 	live, err := s.Get(ctx, referenceTypes[ref.Kind], id)
 	switch {
@@ -39,7 +43,7 @@ func ReadReference(
 	case live == nil:
 		return nil, &fault.MissingInputError{
 			Field:  field,
-			Absent: id.String(),
+			Absent: id.String(), // With this, an apply waits for the object.
 			What: fmt.Sprintf(
 				"%s, referenced by %s, does not exist. Create it, or add the resource that creates it to depends_on.", id, field),
 		}

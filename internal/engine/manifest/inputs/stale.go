@@ -16,10 +16,12 @@ import (
 // a keyed hash from the refresh. If they differ, the plan is out of date.
 func (in *Set) RefuseStale(c component.Component, base record.Baseline) error {
 	if base.IsCreate() || base.LacksRecord() {
-		return nil
+		return nil // No refresh has stored hashes, or their key is gone with the record.
 	}
+
 	var changed []string
 	for name, hash := range in.Hashes(base.Record.Key) {
+		// An input that the user has just added has no former hash.
 		before := base.Prior.Private.Reads[name]
 		if before != "" && before != hash {
 			changed = append(changed, name)
@@ -28,6 +30,7 @@ func (in *Set) RefuseStale(c component.Component, base record.Baseline) error {
 	if len(changed) == 0 {
 		return nil
 	}
+
 	slices.Sort(changed)
 	return fault.ComponentErrorf("The plan is stale",
 		"Inputs of component %s have changed in the cluster since the last refresh: %s. Nothing was applied. "+

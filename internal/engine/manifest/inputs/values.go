@@ -26,12 +26,15 @@ func readValues(ctx context.Context, s *session.Access, c component.Component, i
 			problems = append(problems, err)
 			continue
 		}
+
 		text, err := valuesText(ref, data)
 		if err != nil {
 			problems = append(problems, &fault.InputError{Field: component.ValuesFromInput, Err: err})
 			continue
 		}
-		// The entry counts even if it is no map, because [RefreshHashes] does not know which ones have a target_path.
+
+		// in.reads serves to notice a change between refresh and apply. The entry is noted before it is parsed, because
+		// [RefreshHashes] does not know which entries have a target_path, and so need not be maps.
 		in.reads[component.ValuesFromInput+" "+ref.String()] = string(text)
 		l, err := layerOfEntry(i, ref, text)
 		if err != nil {
@@ -43,7 +46,8 @@ func readValues(ctx context.Context, s *session.Access, c component.Component, i
 	return layers, errors.Join(problems...)
 }
 
-// layerOfEntry returns the layer for the block values_from with an index.
+// layerOfEntry returns the layer for one block values_from, whose entry in the Secret or ConfigMap is text. With a
+// target_path, the text is one string value. Otherwise, it is a YAML document. index is the block's number, for errors.
 func layerOfEntry(index int, ref component.Reference, text []byte) (layer, error) {
 	secret := ref.Kind == object.SecretKind.Kind
 	if ref.TargetPath != "" {
@@ -73,6 +77,7 @@ func valuesText(ref component.Reference, data map[string][]byte) ([]byte, error)
 		}
 		return text, nil
 	}
+
 	for _, key := range valuesKeys {
 		if text, ok := data[key]; ok {
 			return text, nil
@@ -87,6 +92,7 @@ func valuesText(ref component.Reference, data map[string][]byte) ([]byte, error)
 func decodeValues(ref component.Reference, text []byte) (map[string]any, error) {
 	value, err := object.DecodeValue(text)
 	if err != nil {
+		// The text may be valid YAML, but was refused because its aliases expand to too much memory.
 		if err := object.CheckAliases(text); err != nil {
 			return nil, fmt.Errorf("%s cannot be read: %w", ref, err)
 		}
@@ -95,6 +101,8 @@ func decodeValues(ref component.Reference, text []byte) (map[string]any, error) 
 		}
 		return nil, fmt.Errorf("%s is not valid YAML: %w", ref, err)
 	}
+
+	// An empty text is nil, and counts as no values.
 	values, ok := value.(map[string]any)
 	if !ok && value != nil {
 		return nil, fmt.Errorf("%s must contain a map of values. To use the entry as one value, set target_path", ref)

@@ -69,6 +69,8 @@ func readValuesFiles(ctx context.Context, c component.Component, in *Set) (layer
 	if len(c.ValuesFiles) == 0 {
 		return nil, nil
 	}
+
+	// The source stays open, so that the rendering gets the files that belong to these values.
 	in.opened, err = in.open(ctx, c)
 	if err != nil {
 		return nil, err
@@ -76,11 +78,14 @@ func readValuesFiles(ctx context.Context, c component.Component, in *Set) (layer
 	if err := requireChart(tree.New(spec.Files{FS: in.opened.FS, Path: c.Path})); err != nil {
 		return nil, err
 	}
-	in.Defaults, _ = valuesIn(in.opened.FS, path.Join(c.Path, "values.yaml")) // The rendering reports an invalid file.
+	// The rendering reports an invalid values.yaml.
+	in.Defaults, _ = valuesIn(in.opened.FS, path.Join(c.Path, "values.yaml"))
+
 	reader := valuesFileReader{stored: in.opened.FS}
 	if c.Decryption != nil {
 		reader.decrypted = decrypt.OnDemand(ctx, in.opened.FS, in.keys)
 	}
+
 	var problems []error
 	for _, name := range valuesFilesOf(c) {
 		found, err := reader.layers(name)
@@ -95,10 +100,12 @@ func readValuesFiles(ctx context.Context, c component.Component, in *Set) (layer
 	return layers, errors.Join(problems...)
 }
 
+// requireChart returns an error unless the source is a Helm chart, because nothing else has values files.
 func requireChart(src tree.Tree) error {
 	if src.IsChart() {
 		return nil
 	}
+	// If path leads nowhere, that is the mistake to report.
 	if _, err := src.Folder(); err != nil {
 		return fault.SourceErrors(err)
 	}
@@ -109,10 +116,11 @@ func requireChart(src tree.Tree) error {
 	}
 }
 
-// valuesFileReader reads the values files of a source. decrypted is nil for a component without the block decryption.
+// valuesFileReader reads the values files of a source. stored has the files as they are in the source, and decrypted
+// has them after SOPS. The latter is nil for a component without the block decryption.
 type valuesFileReader struct{ stored, decrypted fs.FS }
 
-// layers returns the values of one file.
+// layers returns the values of one file: one layer, or a public and a secret one if the file is encrypted.
 func (r valuesFileReader) layers(name string) ([]layer, error) {
 	stored, err := valuesIn(r.stored, name)
 	switch {
@@ -123,11 +131,13 @@ func (r valuesFileReader) layers(name string) ([]layer, error) {
 	case r.decrypted == nil:
 		return nil, fmt.Errorf("the file %q is encrypted with SOPS. To decrypt it, add a decryption block to the component", name)
 	}
+
 	values, err := valuesIn(r.decrypted, name)
 	if err != nil {
 		return nil, err
 	}
 	if isEncrypted(values) {
+		// The decryption has not recognised the file. Its ciphertext must not be used as values.
 		return nil, fmt.Errorf("the file %q is encrypted with SOPS, but not in the form that SOPS writes. Save it as UTF-8, or encrypt it again", name)
 	}
 	return decryptedLayers(values, stored), nil
@@ -146,6 +156,7 @@ func valuesIn(files fs.FS, name string) (map[string]any, error) {
 	case err == nil && info.IsDir():
 		return nil, fmt.Errorf("%q is a folder. %s. Name each file", name, yamlFilesIn(files, name))
 	}
+
 	text, err := fs.ReadFile(files, name)
 	if err != nil {
 		return nil, err

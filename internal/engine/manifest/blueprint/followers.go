@@ -17,22 +17,28 @@ import (
 // maxFollowers is the number of components that a warning names.
 const maxFollowers = 12
 
-// FollowersWarning names the components that get a new version of a blueprint only later, because their last apply
-// pinned no digest. It leaves out those whose records the provider cannot read.
+// FollowersWarning warns of the components that get a new version of a blueprint only at their next apply, because
+// they name no digest. digest is that of the new version. The warning is only a courtesy, so errors are not
+// reported, and components whose records the provider cannot read are left out.
 func FollowersWarning(ctx context.Context, s *session.Access, id component.Identity, digest string) []fault.Warning {
 	if s.Cluster == nil {
-		return nil
+		return nil // The cluster is not known yet.
 	}
+
+	// The metadata of each component's record says which version of a blueprint it uses.
 	headers, err := record.Headers(ctx, s.ProviderCluster(), "")
 	if cluster.ReasonOf(err) == cluster.Forbidden {
+		// The user may not list Secrets in all namespaces. Try at least that of the blueprint.
 		headers, err = record.Headers(ctx, s.ProviderCluster(), id.Namespace)
 	}
 	if err != nil {
 		return nil
 	}
+
 	users := slices.DeleteFunc(record.UsersOfBlueprint(id, headers), func(h record.Header) bool {
 		return h.Blueprint.Digest == digest
 	})
+	// Only the record itself says whether a component follows the current version, or names a digest.
 	names := slices.Concat(parallel.Collect(ctx, s.Options.Workers, users, func(h record.Header) []string {
 		rec, err := record.NewStore(s.ProviderCluster(), h.Namespace, h.Name).Load(ctx)
 		if err != nil || rec == nil || rec.Blueprint == nil || !rec.Blueprint.Follows {
@@ -43,6 +49,7 @@ func FollowersWarning(ctx context.Context, s *session.Access, id component.Ident
 	if len(names) == 0 {
 		return nil
 	}
+
 	return []fault.Warning{{
 		Title: fmt.Sprintf("%s the new files of blueprint %s only at %s next apply",
 			phrase.Counted(len(names), "component gets", "components get"), id, phrase.Plural(len(names), "its", "their")),

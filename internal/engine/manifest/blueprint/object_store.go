@@ -45,23 +45,27 @@ const (
 
 var objectKind = OperatorVersion.WithKind("Blueprint")
 
-// Load reads the object. Its record is empty if somebody else has created it.
+// Load reads the object, and returns the record in its annotation; nil if the object does not exist. If somebody else
+// has created the object, there is no annotation, and the record has no instance.
 func (s *objectStore) Load(ctx context.Context) (*record.Blueprint, error) {
 	live, _, err := s.read(ctx)
 	s.live = live
 	if err != nil || live == nil {
 		return nil, err
 	}
+
 	files := filesOf(live)
 	digest, err := source.BlueprintDigest(ctx, files)
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be used: %w", s.objectID(), err)
 	}
 	s.remember(digest, files)
+
 	blueprint := &record.Blueprint{Inputs: record.Inputs{"storage": string(InObject)}}
 	if text := live.GetAnnotations()[recordAnnotation]; text != "" {
 		err := record.Decode([]byte(text), blueprint)
 		if _, newer := errors.AsType[*record.NewerError](err); newer {
+			// A newer version of the provider has written the annotation, so the advice below would be wrong.
 			return nil, fmt.Errorf("%s %w", s.objectID(), err)
 		}
 		if err != nil {
@@ -70,6 +74,8 @@ func (s *objectStore) Load(ctx context.Context) (*record.Blueprint, error) {
 				s.objectID(), recordAnnotation)
 		}
 	}
+
+	// These come from the object itself, whose files anybody may have changed since the annotation was written.
 	blueprint.Namespace = s.id.Namespace
 	blueprint.Name = s.id.Name
 	blueprint.Versions = []record.BlueprintVersion{{Digest: digest, Since: blueprint.Updated}}
@@ -85,14 +91,17 @@ func (s *objectStore) Save(ctx context.Context, blueprint *record.Blueprint) err
 		served, err = s.access.Cluster.Catalog.TypeFor(ctx, objectKind)
 	}
 	if err != nil {
-		return s.withoutOperator(err)
+		return s.explainMissingOperator(err)
 	}
-	obj, err := s.draft(blueprint)
+
+	obj, err := s.objectToWrite(blueprint)
 	if err != nil {
 		return err
 	}
+
 	write := s.access.Cluster.Create
 	if s.live != nil {
+		// Load has found the object. Its resourceVersion guards against a concurrent change.
 		write = s.access.Cluster.Put
 	}
 	written, err := write(ctx, served, obj, cluster.Persist)
@@ -104,8 +113,8 @@ func (s *objectStore) Save(ctx context.Context, blueprint *record.Blueprint) err
 	return nil
 }
 
-// draft returns the object as Save writes it.
-func (s *objectStore) draft(blueprint *record.Blueprint) (*unstructured.Unstructured, error) {
+// objectToWrite returns the object as Save writes it: the live one, if any, with the record in an annotation.
+func (s *objectStore) objectToWrite(blueprint *record.Blueprint) (*unstructured.Unstructured, error) {
 	obj := &unstructured.Unstructured{Object: map[string]any{}}
 	if s.live != nil {
 		obj = s.live.DeepCopy()
@@ -113,13 +122,16 @@ func (s *objectStore) draft(blueprint *record.Blueprint) (*unstructured.Unstruct
 	obj.SetGroupVersionKind(objectKind)
 	obj.SetNamespace(s.id.Namespace)
 	obj.SetName(s.id.Name)
-	known := *blueprint
-	known.Schema = record.SchemaVersion
-	known.Versions = nil
-	text, err := json.Marshal(known)
+
+	// The versions are not stored, because Load derives the only one from the files.
+	stored := *blueprint
+	stored.Schema = record.SchemaVersion
+	stored.Versions = nil
+	text, err := json.Marshal(stored)
 	if err != nil {
 		return nil, err
 	}
+
 	annotations := map[string]string{recordAnnotation: string(text)}
 	for key, value := range obj.GetAnnotations() {
 		if key != recordAnnotation {
@@ -127,8 +139,9 @@ func (s *objectStore) draft(blueprint *record.Blueprint) (*unstructured.Unstruct
 		}
 	}
 	obj.SetAnnotations(annotations)
+
 	if s.next == nil {
-		return obj, nil
+		return obj, nil // SaveVersion has passed no files, so those of the live object stay.
 	}
 	return obj, unstructured.SetNestedStringMap(obj.Object, s.next, "spec", "files")
 }
@@ -139,12 +152,14 @@ func (s *objectStore) SaveVersion(_ context.Context, _ *record.Blueprint, _ stri
 	return nil
 }
 
-// LoadVersion returns the files with a digest, from the cache or from the object.
+// LoadVersion returns the files with a digest, from the cache or from the object. It returns nil if neither has them,
+// as when the object has changed and this machine has never read that version.
 func (s *objectStore) LoadVersion(ctx context.Context, digest string) (map[string]string, error) {
 	var files map[string]string
 	if text, ok := s.cache.Get(versionKey(digest)); ok && json.Unmarshal(text, &files) == nil {
 		return files, nil
 	}
+
 	blueprint, err := s.Load(ctx)
 	if err != nil || blueprint == nil || blueprint.Current() != digest {
 		return nil, err
@@ -166,6 +181,7 @@ func (s *objectStore) Delete(ctx context.Context) error {
 	if err != nil && cluster.ReasonOf(err) != cluster.NotFound {
 		return err
 	}
+
 	wait, cancel := context.WithTimeout(ctx, deletionLimit)
 	defer cancel()
 	isGone := func(all []metav1.PartialObjectMetadata) bool {
@@ -173,6 +189,7 @@ func (s *objectStore) Delete(ctx context.Context) error {
 	}
 	err = s.access.Cluster.AwaitMetadata(wait, served, s.id.Namespace, "", isGone)
 	if err == nil || ctx.Err() != nil || cluster.IsLoggedOut(err) {
+		// The object is gone, the run was interrupted, or the login has expired. Anything else is the timeout.
 		return s.access.ConnectionError(err)
 	}
 	return fault.ComponentErrorf("The blueprint is still in use",
@@ -216,8 +233,9 @@ func filesOf(live *unstructured.Unstructured) map[string]string {
 	return files
 }
 
-// withoutOperator explains that component-operator is missing, if that is the error.
-func (s *objectStore) withoutOperator(err error) error {
+// explainMissingOperator replaces the error that the cluster does not serve the kind Blueprint with advice.
+// It returns other errors as they are.
+func (s *objectStore) explainMissingOperator(err error) error {
 	if cluster.ReasonOf(err) != cluster.NotServed {
 		return err
 	}

@@ -39,11 +39,12 @@ type Opened struct {
 	ClusterID string
 }
 
-// Find reads a blueprint, without its files. An empty storage means any. A user who has lost all access learns that,
-// because no cluster_id would help.
+// Find reads the record of a blueprint, without its files. An empty storage means any.
 func (l *Library) Find(ctx context.Context, id component.Identity, storage Storage) (Opened, error) {
-	o, err := l.find(ctx, id, storage)
+	o, err := l.load(ctx, id, storage)
 	if errors.Is(err, session.ErrUnidentified) {
+		// The user may not read kube-system, and the error advises to set cluster_id. That would not help a user who
+		// may not read the blueprint either, so report the missing permission then.
 		_, readErr := l.storesOf(id, storage)[0].Load(ctx)
 		if cluster.ReasonOf(readErr) == cluster.Forbidden {
 			return o, l.Access.ConnectionError(readErr)
@@ -52,11 +53,13 @@ func (l *Library) Find(ctx context.Context, id component.Identity, storage Stora
 	return o, err
 }
 
-func (l *Library) find(ctx context.Context, id component.Identity, storage Storage) (o Opened, err error) {
+// load reads the cluster's ID, and the record from the first store that has the blueprint.
+func (l *Library) load(ctx context.Context, id component.Identity, storage Storage) (o Opened, err error) {
 	_, o.ClusterID, err = record.FindOwner(ctx, l.Access, id.Namespace, id.Name)
 	if err != nil {
 		return o, err
 	}
+
 	stores := l.storesOf(id, storage)
 	for _, o.Store = range stores {
 		o.Record, err = o.Store.Load(ctx)
@@ -64,18 +67,23 @@ func (l *Library) find(ctx context.Context, id component.Identity, storage Stora
 			return o, l.Access.ConnectionError(err)
 		}
 	}
+
+	// The blueprint does not exist. A create writes it to the requested storage, or to the default one.
 	o.Store = stores[0]
 	return o, nil
 }
 
 // Open is like [Library.Find], but for writing: it returns an error if the blueprint belongs to another
-// resource instance or another cluster.
+// resource instance or another cluster. prior is the resource's private state; nil for a create.
 func (l *Library) Open(ctx context.Context, id component.Identity, storage Storage, prior *Private) (Opened, error) {
 	find := l.Find
 	if prior == nil {
-		find = l.find // The run may still grant the access.
+		// A create keeps the advice about cluster_id, because the run may still grant the access to the blueprint.
+		find = l.load
 	}
 	o, err := find(ctx, id, storage)
+
+	// The order matters: in the wrong cluster, a missing blueprint must not be created without a word.
 	switch {
 	case err != nil:
 		return o, err
@@ -87,6 +95,7 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 	case o.Record == nil,
 		prior != nil && o.Record.Instance == prior.Instance,
 		prior == nil && l.Hints.WasKilled(o.Record.Instance):
+		// The blueprint does not exist, or is this resource's. Or a create on this machine wrote it, and was killed.
 		return o, nil
 	case prior == nil:
 		return o, fault.ComponentErrorf("The blueprint already exists",
@@ -99,22 +108,26 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 			"Remove it from the other one with terraform state rm.", id, o.Record.Holder)
 }
 
-// SetCurrent makes a version the current one, without writing it yet.
+// SetCurrent makes a version the current one in o.Record, without writing it yet. prior is nil for a create.
 func SetCurrent(s *session.Access, o *Opened, b Blueprint, digest string, prior *Private) {
 	if o.Record == nil {
 		o.Record = &record.Blueprint{Namespace: b.Namespace, Name: b.Name, Instance: string(uuid.NewUUID())}
 	}
 	rec := o.Record
 	if prior == nil || rec.Instance == "" {
+		// The instance ties the blueprint to one resource. A create gets its own, even over the record of a killed one.
+		// An imported object of component-operator has none yet.
 		rec.Instance = string(uuid.NewUUID())
 	}
 	rec.Holder = record.Holder()
 	rec.Updated = s.Now().UTC()
 	rec.ProviderVersion = s.Options.Version
 	rec.Inputs = b.Inputs
+
 	if rec.Current() == digest {
 		return
 	}
+	// The first version is the current one. If the user returns to an earlier version, it moves to the front.
 	versions := slices.DeleteFunc(rec.Versions, func(v record.BlueprintVersion) bool { return v.Digest == digest })
 	rec.Versions = slices.Insert(versions, 0, record.BlueprintVersion{Digest: digest, Since: s.Now().UTC()})
 }

@@ -20,12 +20,9 @@ var OperatorVersion = schema.GroupVersion{Group: OperatorGroup, Version: "v1alph
 // OperatorMissing is the title of errors about a cluster without component-operator.
 const OperatorMissing = "component-operator is not installed"
 
-// OperatorRevision returns what component-operator calls the current version of a blueprint, and the
-// digest of that version. Both are empty if the blueprint is no object, or cannot be read.
-//
-// A blueprint of component-operator has one version in the cluster, because the operator deletes
-// versions that its own components do not use. An annotation of the object contains the data of the
-// record. The provider keeps files that it has read on disk, for plans that use them.
+// OperatorRevision returns what component-operator calls the current version of a blueprint, such as "generation:3",
+// and the digest of that version. Both are empty if the blueprint is not stored in an object of component-operator,
+// or cannot be read.
 func (l *Library) OperatorRevision(ctx context.Context, id component.Identity) (revision, digest string) {
 	live, _, err := (&objectStore{access: l.Access, id: id}).read(ctx)
 	if err != nil || live == nil {

@@ -15,6 +15,7 @@ import (
 func SecretsInClear(b Blueprint) []fault.Warning {
 	var lines []string
 	for name, text := range b.Files {
+		// The files may be templates, so they are searched instead of parsed. The patterns expect LF and no BOM.
 		text = strings.ReplaceAll(strings.TrimPrefix(text, "\ufeff"), "\r\n", "\n")
 		for document := range strings.SplitSeq(text, "\n---") {
 			hasSecretValue := secretManifest.MatchString(document) && clearEntry.MatchString(document)
@@ -27,6 +28,7 @@ func SecretsInClear(b Blueprint) []fault.Warning {
 	if len(lines) == 0 {
 		return nil
 	}
+
 	slices.Sort(lines)
 	return []fault.Warning{{
 		Title: fmt.Sprintf("%s of blueprint %s %s to contain an unencrypted Secret",

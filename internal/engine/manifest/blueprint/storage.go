@@ -52,17 +52,19 @@ func (l *Library) storesOf(id component.Identity, storage Storage) []store {
 	return []store{secrets, objects}
 }
 
-// IsAlsoElsewhere reports whether another resource keeps a blueprint with the same name in the
-// other storage. Components then continue with that one.
+// IsAlsoElsewhere reports whether another resource keeps a blueprint with the same name in the other storage, as
+// after a change of the attribute storage. Components then continue with that one, so this one can be deleted.
 func (l *Library) IsAlsoElsewhere(ctx context.Context, id component.Identity, storage Storage) (bool, error) {
 	other := map[Storage]Storage{InSecrets: InObject, InObject: InSecrets}[storage]
 	if other == "" {
-		return false, nil
+		return false, nil // The state does not say where the blueprint is stored.
 	}
+
 	o, err := l.Find(ctx, id, other)
 	if err != nil && cluster.ReasonOf(err) == cluster.Forbidden {
-		return false, nil
+		return false, nil // A user of one storage needs no permission for the other.
 	}
+	// Without an instance, the object was not written by a Terraform resource.
 	return o.Record != nil && o.Record.Instance != "", err
 }
 
@@ -72,6 +74,8 @@ func Names(ctx context.Context, s *session.Access, namespace string) ([]string, 
 	if err != nil {
 		return nil, err
 	}
+
+	// Add the objects of component-operator, unless it is not installed, or the user may not list them.
 	served, err := s.ProviderCluster().Catalog.TypeFor(ctx, objectKind)
 	if err != nil && cluster.ReasonOf(err) == cluster.NotServed {
 		return names, nil
@@ -79,6 +83,7 @@ func Names(ctx context.Context, s *session.Access, namespace string) ([]string, 
 	if err != nil {
 		return nil, err
 	}
+
 	objects, err := s.ProviderCluster().ListMetadata(ctx, served, namespace, "")
 	if err != nil && cluster.ReasonOf(err) == cluster.Forbidden {
 		return names, nil
@@ -104,8 +109,9 @@ func CheckObject(ctx context.Context, s *session.Access, b Blueprint) ([]fault.W
 				"Remove files that are not manifests, or remove storage", float64(size)/(1<<20), InObject, MaxObjectSize>>20),
 		}
 	}
+
 	if s.Cluster == nil {
-		return nil, nil
+		return nil, nil // The cluster is not known yet.
 	}
 	_, err := s.ProviderCluster().Catalog.TypeFor(ctx, objectKind)
 	if err == nil {

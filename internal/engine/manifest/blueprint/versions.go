@@ -17,6 +17,8 @@ func (l *Library) CurrentVersion(ctx context.Context, ref component.BlueprintRef
 	if l.Access.Cluster == nil {
 		return "", unreadable("Blueprint %s, referenced by %s, cannot be read before the cluster is known.", ref)
 	}
+
+	// A component does not say in which storage its blueprint is, so try each.
 	for _, store := range l.storesOf(ref.Identity(), "") {
 		blueprint, err := store.Load(ctx)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
@@ -41,6 +43,8 @@ func (l *Library) VersionFiles(ctx context.Context, ref component.BlueprintRef) 
 	if l.Access.Cluster == nil {
 		return nil, unreadable("Blueprint %s, referenced by %s, cannot be read before the cluster is known.", ref)
 	}
+
+	// A component does not say in which storage its blueprint is, so try each.
 	for _, store := range l.storesOf(ref.Identity(), "") {
 		files, err := store.LoadVersion(ctx, ref.Digest)
 		if err != nil || files != nil {
@@ -59,9 +63,11 @@ func (l *Library) NotFound(ref component.BlueprintRef) error {
 		problem = "does not have the version " + ref.Digest
 	}
 	if name := l.Access.Options.ClusterName; name != "" {
+		// The component has the argument cluster, which the blueprint needs, too.
 		place = fmt.Sprintf("cluster %q", name)
 		argument = fmt.Sprintf(" with cluster = %q", name)
 	}
+
 	return &fault.MissingInputError{
 		Field: attribute,
 		What: fmt.Sprintf("Blueprint %s, referenced by %s, %s in %s. "+
@@ -89,8 +95,10 @@ const MaxNameLength = record.MaxBlueprintName
 // them if the provider has no permission to list the components.
 func CollectVersions(ctx context.Context, s *session.Access, o Opened, b Blueprint) ([]fault.Warning, error) {
 	if len(o.Record.Versions) <= b.HistoryLimit+1 {
-		return nil, nil
+		return nil, nil // The limit does not count the current version.
 	}
+
+	// The metadata of each component's record says which version it uses.
 	headers, err := record.Headers(ctx, s.ProviderCluster(), "")
 	if cluster.ReasonOf(err) == cluster.Forbidden {
 		return []fault.Warning{{
@@ -102,6 +110,7 @@ func CollectVersions(ctx context.Context, s *session.Access, o Opened, b Bluepri
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
+
 	used := map[string]bool{}
 	for _, header := range record.UsersOfBlueprint(b.Identity, headers) {
 		used[header.Blueprint.Digest] = true
@@ -115,11 +124,13 @@ func CollectVersions(ctx context.Context, s *session.Access, o Opened, b Bluepri
 	if len(dropped) == 0 {
 		return nil, nil
 	}
+
 	o.Record.Versions = kept
 	return nil, Save(ctx, s, o)
 }
 
-// SplitVersions separates the versions to keep from those to delete.
+// SplitVersions separates the versions to keep from those to delete. versions begin with the current one. That one
+// stays, and so do the next limit versions, and all whose digests are in used.
 func SplitVersions(
 	versions []record.BlueprintVersion, limit int, used map[string]bool,
 ) (kept, dropped []record.BlueprintVersion) {

@@ -11,8 +11,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-// earliest is the maximum time before its end at which a certificate is renewed.
-const earliest = 30 * 24 * time.Hour
+// maxRenewBefore is how long before its expiry a certificate is renewed at the earliest.
+const maxRenewBefore = 30 * 24 * time.Hour
 
 // Certificate returns the certificate of a value; nil if the value is not a certificate.
 func Certificate(value component.GeneratedValue) *x509.Certificate {
@@ -27,45 +27,44 @@ func Certificate(value component.GeneratedValue) *x509.Certificate {
 	return certificate
 }
 
-// Expiring returns the sorted identities of the certificates to renew. These are the certificates
-// in the last third of their lifetime, at most 30 days before their end, and all that belong to
-// them.
+// Expiring returns the sorted identities of the certificates to renew. These are the certificates in the last third
+// of their lifetime, at most 30 days before their end. [WithSigned] adds those that must be renewed with them.
 //
-// The refresh decides which certificates are renewed, and notes that in private state, because
-// planned values must not depend on the clock. Templates generate no new value while they can look
-// up the old one. So to replace such a value, the provider first renders the source like a new
-// installation.
+// The refresh calls it, and notes the result in private state, because planned values must not depend on the clock.
 func Expiring(values component.Generated, now time.Time) []string {
 	var ids []string
 	for id, value := range values {
-		if certificate := Certificate(value); certificate != nil && expires(certificate, now) {
+		if certificate := Certificate(value); certificate != nil && isDueForRenewal(certificate, now) {
 			ids = append(ids, id)
 		}
 	}
 	return WithSigned(values, ids)
 }
 
-func expires(certificate *x509.Certificate, now time.Time) bool {
-	reserve := min(certificate.NotAfter.Sub(certificate.NotBefore)/3, earliest)
+// isDueForRenewal reports whether a certificate is in the last third of its lifetime, and ends within maxRenewBefore.
+func isDueForRenewal(certificate *x509.Certificate, now time.Time) bool {
+	reserve := min(certificate.NotAfter.Sub(certificate.NotBefore)/3, maxRenewBefore)
 	return now.After(certificate.NotAfter.Add(-reserve))
 }
 
-// WithSigned returns the sorted identities of values that must be renewed together: the given ones,
-// and the certificates that a renewed CA has signed. A CA whose key is not known cannot sign again,
-// so it is renewed, too.
+// WithSigned returns the sorted identities of the values that must be renewed together with ids, including these.
 func WithSigned(values component.Generated, ids []string) []string {
 	all := map[string]bool{}
 	for _, id := range ids {
 		all[id] = true
 	}
+
+	// A CA may have signed another CA, so repeat until a pass adds nothing.
 	for size := -1; size != len(all); {
 		size = len(all)
 		for id, value := range values {
 			authority, signed := values[value.SignedBy]
 			if signed && all[value.SignedBy] {
+				// The CA is renewed, so its certificates are, too. The same goes for a password and its hash.
 				all[id] = true
 			}
 			if signed && all[id] && !hasKey(authority) {
+				// A CA whose key is not known cannot sign the new certificate, so it is renewed, too.
 				all[value.SignedBy] = true
 			}
 		}
@@ -74,7 +73,7 @@ func WithSigned(values component.Generated, ids []string) []string {
 }
 
 // Unsigning returns the sorted identities of the CAs that cannot sign because their keys are not
-// known, and of everything that they have signed.
+// known, and of everything that they have signed. That happens if a takeover finds only the CA's certificate.
 func Unsigning(values component.Generated) []string {
 	var ids []string
 	for _, value := range values {

@@ -16,12 +16,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Keep returns the fields that keep their live texts, and the pointers to those that lose them. nondeterministic
-// are the fields that depend on values which were not read back.
+// Keep decides, for an object that is taken over, which fields with generated values keep their live texts. It returns
+// these, and the pointers to the fields that get the rendered text instead.
 //
-// If the inputs are unchanged, every difference comes from generated values. Otherwise, a difference
-// may be the change that the user wants. Then only data stays, and only if no other text is visible
-// around its values.
+// nondeterministic are the fields that still depend on new values, because [FromLive] could not read these back.
+// unchanged says that chart version and values are those of the Helm release.
 func (p Pair) Keep(
 	values component.Generated, nondeterministic []string, unchanged bool,
 ) (helmGenerated []component.HelmGeneratedField, lost []string) {
@@ -33,8 +32,12 @@ func (p Pair) Keep(
 			continue // Only a string that the live object has can be kept.
 		}
 		if rendered == live && !slices.Contains(nondeterministic, pointer) {
-			continue
+			continue // The value was read back, so the field is right already. Equality by chance does not count.
 		}
+
+		// If the inputs are unchanged, every difference comes from generated values. Otherwise, it may be a change
+		// that the user wants. Then only the data of a Secret or ConfigMap stays, unless it is a certificate whose
+		// CA is new. And if it shows a generated value, the text around that must be the same as in the live field.
 		text := textAt(p.Rendered, pointer, rendered)
 		fits := len(occurrences(forms, text)) == 0 || readBack(forms, text, textAt(p.Live, pointer, live)) != nil
 		isKeptData := fits && strings.HasPrefix(pointer, "/data/") && !slices.Contains(p.Unmatched, pointer)
@@ -58,11 +61,13 @@ func stringAt(obj *unstructured.Unstructured, pointer string) (string, bool) {
 	return text, ok
 }
 
+// listIndex matches the index of a list item in a JSON pointer.
 var listIndex = regexp.MustCompile(`/\d+(/|$)`)
 
 // Locate returns the pointer to a Helm-generated field in a rendered object, even if its item has moved in a
 // list. It is empty if the rendered text has changed.
 func Locate(field component.HelmGeneratedField, obj *unstructured.Unstructured) string {
+	// Try the recorded place first, and then the same field of every other item.
 	moved := jsonvalue.Expand(obj.Object, listIndex.ReplaceAllString(field.Pointer, "/*$1"))
 	for _, pointer := range append([]string{field.Pointer}, moved...) {
 		if text, ok := stringAt(obj, pointer); ok && object.ShortDigest(text) == field.Rendered {
@@ -74,15 +79,18 @@ func Locate(field component.HelmGeneratedField, obj *unstructured.Unstructured) 
 
 var (
 	certificateBlock = regexp.MustCompile(`-----BEGIN CERTIFICATE-----([^-]+)-----END`)
-	layout           = regexp.MustCompile(`\\[nr]|\s`)
+	// layout matches white space, and the escaped line breaks of a quoted string.
+	layout = regexp.MustCompile(`\\[nr]|\s`)
 )
 
 // certificatesIn returns the certificates in a Helm-generated field, however they are indented or quoted.
 func certificatesIn(field component.HelmGeneratedField) []*x509.Certificate {
+	// The data of a Secret and a webhook's caBundle are in base64.
 	text := field.Text
 	if decoded, err := base64.StdEncoding.DecodeString(text); err == nil {
 		text = string(decoded)
 	}
+
 	var found []*x509.Certificate
 	for _, block := range certificateBlock.FindAllStringSubmatch(text, -1) {
 		der, _ := base64.StdEncoding.DecodeString(layout.ReplaceAllString(block[1], ""))
@@ -103,18 +111,20 @@ func Certificates(values component.Generated) []string {
 	})
 }
 
-// Due returns the result of [Expiring], or all certificates if one in a Helm-generated field expires. Nothing
-// says which value that one stands for.
+// Due returns the identities of the values that the next apply renews. That is the result of [Expiring], unless a
+// certificate expires that a field has kept from a Helm release. Nothing says which value that one stands for, so
+// all certificates are due then.
 func Due(values component.Generated, helmGenerated []component.HelmGeneratedField, now time.Time) []string {
 	for _, field := range helmGenerated {
-		if slices.ContainsFunc(certificatesIn(field), func(c *x509.Certificate) bool { return expires(c, now) }) {
+		if slices.ContainsFunc(certificatesIn(field), func(c *x509.Certificate) bool { return isDueForRenewal(c, now) }) {
 			return Certificates(values)
 		}
 	}
 	return Expiring(values, now)
 }
 
-// RestoredFields returns the Helm-generated fields that belong to the values of [Restored].
+// RestoredFields returns the Helm-generated fields after a rollback: the former ones, and those that the failed
+// update has added. They belong to the values of [Restored].
 func RestoredFields(former, failed []component.HelmGeneratedField) []component.HelmGeneratedField {
 	added := slices.DeleteFunc(slices.Clone(failed), func(field component.HelmGeneratedField) bool {
 		return slices.Contains(former, field)

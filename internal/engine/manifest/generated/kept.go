@@ -10,10 +10,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Secrets returns the Secrets among some objects that may contain secret values. If a value is in
-// none of them, a template may have transformed it. Then all Secrets count.
+// Secrets returns the Secrets among some objects that may contain generated values other than times. A rollback or
+// a replacement keeps these together with the volumes that were initialised with their passwords.
 func Secrets(values component.Generated, objects map[object.ID]*unstructured.Unstructured) []object.ID {
 	values = Without(values, Times(values))
+
 	found := map[string]bool{}
 	var all, containing []object.ID
 	for id, obj := range objects {
@@ -29,6 +30,8 @@ func Secrets(values component.Generated, objects map[object.ID]*unstructured.Uns
 			found[identity] = true
 		}
 	}
+
+	// If a value is in none of the Secrets, a template may have transformed it. Then any of them may have it.
 	if len(found) < len(values) {
 		return all
 	}
@@ -45,6 +48,7 @@ func Restored(former, failed component.Generated) component.Generated {
 			replaced = append(replaced, id)
 		}
 	}
+
 	all := Without(failed, former)
 	for _, id := range WithSigned(failed, replaced) {
 		delete(all, id)
@@ -53,16 +57,22 @@ func Restored(former, failed component.Generated) component.Generated {
 	return all
 }
 
-// Unmatched returns the new certificates whose CA was not read back, and is in a rendered object that does
-// not exist. That CA is generated again, so the live certificates would not match it.
+// Unmatched returns the certificates that a takeover must not keep, because their CA is generated again. That is so if
+// the CA was not read back, and an object that does not exist yet will get it.
+//
+// fresh are the newly generated values, and taken those of them that were read back from live objects. absent are the
+// rendered objects from which nothing was read.
 func Unmatched(taken, fresh component.Generated, absent []*unstructured.Unstructured) component.Generated {
+	// needed are the new values that really reach the cluster.
 	lost := Without(fresh, taken)
 	var needed []string
 	for _, obj := range absent {
 		needed = append(needed, ContainedIn(lost, obj)...)
 	}
+
 	unmatched := component.Generated{}
 	for _, id := range WithSigned(fresh, needed) {
+		// Leave out the CA itself, and values that derive from nothing.
 		if fresh[id].SignedBy != "" {
 			unmatched[id] = fresh[id]
 		}

@@ -18,17 +18,19 @@ type Pair struct {
 	Rendered, Live *unstructured.Unstructured
 	// Fields are the JSON pointers to the fields of the rendered object that depend on new values.
 	Fields []string
-	// Unmatched are those of the fields that contain a value of [Unmatched].
+	// Unmatched are those of the fields that contain a certificate whose CA is generated again; see [Unmatched].
 	Unmatched []string
 }
 
-// FromLive returns the values that existing objects have in place of new ones. It omits values that
-// no field contains, or that a field contains together with another text.
+// FromLive reads generated values back from live objects: it returns what these have where their manifests have the
+// newly generated values in fresh. It omits a value that no field contains literally, or whose live field differs in
+// the text around it.
 func FromLive(fresh component.Generated, pairs []Pair) component.Generated {
+	// texts are by the identity of the value, and then by its part, such as Cert or Key. The first object wins.
 	forms := formsOf(fresh)
 	texts := map[string]map[string]string{}
 	for _, pair := range pairs {
-		for read, text := range pair.read(forms) {
+		for read, text := range pair.readLiveTexts(forms) {
 			if texts[read.id] == nil {
 				texts[read.id] = map[string]string{}
 			}
@@ -37,11 +39,15 @@ func FromLive(fresh component.Generated, pairs []Pair) component.Generated {
 			}
 		}
 	}
+
 	taken := component.Generated{}
 	for _, id := range slices.Sorted(maps.Keys(texts)) {
 		value := fresh[id]
+		// A part that was not found stays new. So a CA whose key is in no object gets a key that does not fit it.
 		all := partsOf(value)
 		maps.Copy(all, texts[id])
+
+		// A certificate is only replaced by a text that is a certificate, too.
 		read := withParts(value, all)
 		if Certificate(value) == nil || Certificate(read) != nil {
 			taken[id] = read
@@ -50,9 +56,10 @@ func FromLive(fresh component.Generated, pairs []Pair) component.Generated {
 	return taken
 }
 
-// read returns the texts of the live object in the place of new values.
-func (p Pair) read(forms map[string]spot) map[spot]string {
-	all := map[spot]string{}
+// readLiveTexts returns the texts that the live object has where the rendered one has new values.
+// forms is the result of [formsOf] for these values.
+func (p Pair) readLiveTexts(forms map[string]valuePart) map[valuePart]string {
+	all := map[valuePart]string{}
 	eachText(p.Rendered, func(pointer, text string) {
 		dependsOnNewValue := slices.ContainsFunc(p.Fields, func(field string) bool {
 			return pointer == field || strings.HasPrefix(pointer, field+"/")
@@ -69,9 +76,10 @@ func (p Pair) read(forms map[string]spot) map[spot]string {
 	return all
 }
 
-// liveValue returns what the live object has for a rendered field. A newer chart can give a variable another index.
+// liveValue returns what the live object has for a rendered field. List items are matched by their content, because
+// a newer chart can give an environment variable another index.
 func (p Pair) liveValue(pointer string) (value any, exists bool) {
-	// A new value differs from the live one, so it cannot identify its item.
+	// A new value differs from the live one, so it is covered, and does not count for the match.
 	rendered := diff.Privacy{Pointers: p.Fields}.Cover(p.Rendered.Object)
 	livePointer, ok := diff.Counterpart(pointer, rendered, p.Live.Object)
 	if !ok {
@@ -80,6 +88,7 @@ func (p Pair) liveValue(pointer string) (value any, exists bool) {
 	return jsonvalue.ValueAt(p.Live.Object, livePointer)
 }
 
+// liveText is [Pair.liveValue] for a string. A value of another type counts as missing.
 func (p Pair) liveText(pointer string) (text string, exists bool) {
 	value, _ := p.liveValue(pointer)
 	text, exists = value.(string)

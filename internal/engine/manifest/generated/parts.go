@@ -13,13 +13,14 @@ const (
 	keyPart  = "Key"
 )
 
-// partsOf returns the texts of a value by name: those of a certificate and its key, or a single one
-// without a name. Values of any other form have none.
+// partsOf returns the texts of a value by name. A certificate has the parts Cert and Key. A string or a number has
+// one part with an empty name. Values of any other form have none.
 func partsOf(value component.GeneratedValue) map[string]string {
 	var text string
 	if json.Unmarshal(value.Value, &text) == nil {
 		return map[string]string{"": text}
 	}
+
 	var pair struct {
 		Cert string `json:"Cert"`
 		Key  string `json:"Key"`
@@ -27,6 +28,7 @@ func partsOf(value component.GeneratedValue) map[string]string {
 	if json.Unmarshal(value.Value, &pair) == nil && pair.Cert != "" {
 		return map[string]string{certPart: pair.Cert, keyPart: pair.Key}
 	}
+
 	var number json.Number
 	if json.Unmarshal(value.Value, &number) == nil && number != "" {
 		return map[string]string{"": number.String()}
@@ -34,14 +36,17 @@ func partsOf(value component.GeneratedValue) map[string]string {
 	return nil
 }
 
-// withParts returns a value with other texts.
+// withParts is the reverse of [partsOf]: it returns a value with other texts, in the same JSON type. The value stays
+// as it is if they do not fit that type, as with a word in place of a number.
 func withParts(value component.GeneratedValue, texts map[string]string) component.GeneratedValue {
 	var content any = texts[""]
 	if texts[certPart] != "" {
 		content = texts
 	} else if value.Value[0] != '"' {
+		// The JSON has no quotes, so the value is a number.
 		content = json.Number(texts[""])
 	}
+
 	if encoded, err := json.Marshal(content); err == nil {
 		value.Value = encoded
 	}

@@ -11,7 +11,7 @@ import (
 // Difference has the rendered and the live text of a field. Those of a Secret are decoded.
 type Difference struct{ rendered, live string }
 
-// Differences returns those of the fields that [Pair.Keep] has returned with their live texts.
+// Differences returns the rendered and the live text of each field that [Pair.Keep] has kept.
 func (p Pair) Differences(helmGenerated []component.HelmGeneratedField) (all []Difference) {
 	for _, field := range helmGenerated {
 		all = append(all, p.differenceAt(field.Pointer))
@@ -25,17 +25,21 @@ func (p Pair) differenceAt(pointer string) Difference {
 	return Difference{textAt(p.Rendered, pointer, rendered), textAt(p.Live, pointer, live)}
 }
 
-// KeepRepeated returns those of the lost fields that only repeat what other fields keep, and the rest. A Secret that
-// keeps its password is of no use if a variable with the same password gets a new one. A checksum is no repetition,
-// and neither is a field with a further change.
+// KeepRepeated is the second pass after [Pair.Keep], over the pointers that it has not kept. A field keeps its live
+// text after all if it only repeats what another field keeps, as given by others. A Secret that keeps its password
+// is of no use if a variable with the same password gets a new one.
+//
+// It returns the kept fields, and the pointers to the rest, such as checksums and fields with a further change.
 func (p Pair) KeepRepeated(
 	pointers []string, others []Difference,
 ) (helmGenerated []component.HelmGeneratedField, lost []string) {
 	for _, pointer := range pointers {
+		// A certificate whose CA is generated again must be replaced in any case.
 		if slices.Contains(p.Unmatched, pointer) || !p.differenceAt(pointer).repeats(others) {
 			lost = append(lost, pointer)
 			continue
 		}
+
 		rendered, _ := stringAt(p.Rendered, pointer)
 		live, _ := p.liveText(pointer)
 		helmGenerated = append(helmGenerated, component.HelmGeneratedField{
@@ -48,18 +52,20 @@ func (p Pair) KeepRepeated(
 	return helmGenerated, lost
 }
 
-// repeats reports whether the texts differ just as those of another field do, or only in whole texts of others.
+// repeats reports whether the differences of other fields fully explain why this field's two texts differ.
 func (d Difference) repeats(others []Difference) bool {
 	text := d.rendered
 	for _, other := range others {
 		if other.rendered == other.live || other.rendered == "" {
-			continue
+			continue // This field explains no difference, and an empty text would match everywhere.
 		}
 		if d.core() == other.core() {
-			return true
+			return true // Both differ in the same password, even if one has it inside a URL.
 		}
 		text = strings.ReplaceAll(text, other.rendered, other.live)
 	}
+
+	// The field may contain the whole texts of several others, or one of them twice.
 	return text == d.live && text != d.rendered
 }
 

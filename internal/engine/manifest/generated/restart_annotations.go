@@ -20,6 +20,9 @@ var checksum = regexp.MustCompile(`(?i)checksum|hash|^[0-9a-f]{32,}$`)
 
 // HasRestartAnnotation reports whether the pods of a workload have an annotation with a random value or the time.
 // With Helm, that restarts them at each upgrade. The checksum of a generated password does not count.
+//
+// values are the component's generated values. helmGenerated are its fields that keep their texts from a Helm release,
+// because the generated values behind them could not be read back.
 func HasRestartAnnotation(
 	want *component.Want, values component.Generated, helmGenerated []component.HelmGeneratedField,
 ) bool {
@@ -31,23 +34,30 @@ func HasRestartAnnotation(
 		isHelmGenerated := slices.ContainsFunc(helmGenerated, func(field component.HelmGeneratedField) bool {
 			return field.Object == want.Key && field.Pointer == pointer
 		})
+
+		// The order matters: a random value can look like a checksum, and a checksum can contain the digits of a date.
 		switch {
 		case slices.Contains(literal, pointer):
+			// The annotation contains a generated value as it is.
 			return true
 		case checksum.MatchString(text):
-		case hasTrace(text, values), isHelmGenerated && !checksum.MatchString(key):
+			// A checksum only changes together with something else.
+		case hasReformattedValue(text, values), isHelmGenerated && !checksum.MatchString(key):
+			// The template has reformatted a value, or the annotation derives from one and is not called a checksum.
 			return true
 		}
 	}
 	return false
 }
 
-// hasTrace finds a random text in another case, and a time in the usual formats.
-func hasTrace(text string, values component.Generated) bool {
+// hasReformattedValue reports whether a text is a random value in upper or lower case, or contains a generated time
+// in one of the usual formats.
+func hasReformattedValue(text string, values component.Generated) bool {
 	isSameValue := func(random string) bool { return random != "" && strings.EqualFold(random, text) }
 	if slices.ContainsFunc(Texts(values), isSameValue) {
 		return true
 	}
+
 	var traces []string
 	for _, value := range Times(values) {
 		var at time.Time

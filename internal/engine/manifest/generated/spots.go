@@ -13,29 +13,30 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// spot is a text that contains a part of a value, either in clear or in base64.
-type spot struct {
+// valuePart says what a text in an object stands for: the identity of a generated value, and which of its parts;
+// see [partsOf]. encoded means that the text is in base64.
+type valuePart struct {
 	id, part string
 	encoded  bool
 }
 
-// found is an occurrence of a spot in a text.
-type found struct {
-	spot
+// occurrence is the place of a valuePart in a text, as byte offsets.
+type occurrence struct {
+	valuePart
 	start, end int
 }
 
-// shortest is the minimum length of a value that is found inside a longer text. A shorter value
-// must be the whole text.
-const shortest = 6
+// minSearchLength is the minimum length of a value that is found inside a longer text. A shorter value
+// would match by chance, so it must be the whole text.
+const minSearchLength = 6
 
 // ContainedIn returns the identities of the values that an object contains.
 func ContainedIn(values component.Generated, obj *unstructured.Unstructured) []string {
 	var ids []string
 	forms := formsOf(values)
 	eachText(obj, func(_, text string) {
-		for _, occurrence := range occurrences(forms, text) {
-			ids = append(ids, occurrence.id)
+		for _, place := range occurrences(forms, text) {
+			ids = append(ids, place.id)
 		}
 	})
 	slices.Sort(ids)
@@ -55,53 +56,58 @@ func FieldsOf(values component.Generated, obj *unstructured.Unstructured) []stri
 	return pointers
 }
 
-// formsOf returns the texts in which objects can contain the values.
-func formsOf(values component.Generated) map[string]spot {
-	forms := map[string]spot{}
+// formsOf returns the texts to search for in objects, each with what it stands for. A value can occur as it is, in
+// base64, or trimmed.
+func formsOf(values component.Generated) map[string]valuePart {
+	forms := map[string]valuePart{}
 	for id, value := range values {
 		for part, text := range partsOf(value) {
 			if text == "" {
 				continue
 			}
-			forms[text] = spot{id: id, part: part}
-			forms[base64.StdEncoding.EncodeToString([]byte(text))] = spot{id: id, part: part, encoded: true}
+			forms[text] = valuePart{id: id, part: part}
+			forms[base64.StdEncoding.EncodeToString([]byte(text))] = valuePart{id: id, part: part, encoded: true}
 			if trimmed := strings.TrimSpace(text); trimmed != text && trimmed != "" {
 				// Templates often trim the last newline of a certificate.
-				forms[trimmed] = spot{id: id, part: part}
+				forms[trimmed] = valuePart{id: id, part: part}
 			}
 		}
 	}
 	return forms
 }
 
-// occurrences returns where values stand in a text, in order and without overlaps. Longer ones come
-// first.
-func occurrences(forms map[string]spot, text string) []found {
-	var all []found
+// occurrences returns where the forms of generated values stand in a text, in order and without overlaps.
+func occurrences(forms map[string]valuePart, text string) []occurrence {
+	var all []occurrence
 	for form, what := range forms {
-		if len(form) < shortest {
+		if len(form) < minSearchLength {
 			if form == text {
-				all = append(all, found{what, 0, len(text)})
+				all = append(all, occurrence{what, 0, len(text)})
 			}
 			continue
 		}
+
 		for from := 0; ; {
 			at := strings.Index(text[from:], form)
 			if at < 0 {
 				break
 			}
-			all = append(all, found{what, from + at, from + at + len(form)})
+			all = append(all, occurrence{what, from + at, from + at + len(form)})
 			from += at + len(form)
 		}
 	}
-	slices.SortFunc(all, func(a, b found) int {
+
+	// Of two that start at the same place, the longer comes first, such as a certificate with its last newline.
+	slices.SortFunc(all, func(a, b occurrence) int {
 		if a.start != b.start {
 			return a.start - b.start
 		}
 		return b.end - a.end
 	})
+
+	// Drop each one that overlaps an earlier one.
 	end := 0
-	return slices.DeleteFunc(all, func(f found) bool {
+	return slices.DeleteFunc(all, func(f occurrence) bool {
 		if f.start < end {
 			return true
 		}
@@ -110,17 +116,19 @@ func occurrences(forms map[string]spot, text string) []found {
 	})
 }
 
-// readBack returns the texts that another text has where the first one has values. The rest of both
-// has to be the same.
-func readBack(forms map[string]spot, text, other string) map[spot]string {
+// readBack returns what other, a live text, has in the places where the rendered text has generated values. For
+// "user:NEW@db" and "user:OLD@db", that is OLD. It returns nil if text has no value, or if the rest differs.
+func readBack(forms map[string]valuePart, text, other string) map[valuePart]string {
 	places := occurrences(forms, text)
 	if len(places) == 0 {
 		return nil
 	}
+
+	// Turn the rendered text into a regular expression, with a group in place of each value.
 	var pattern strings.Builder
 	written := 0
 	for _, place := range places {
-		pattern.WriteString(regexp.QuoteMeta(text[written:place.start]) + shapeOf(text[place.start:place.end]))
+		pattern.WriteString(regexp.QuoteMeta(text[written:place.start]) + patternFor(text[place.start:place.end]))
 		written = place.end
 	}
 	matcher, err := regexp.Compile(`(?s)\A` + pattern.String() + regexp.QuoteMeta(text[written:]) + `\z`)
@@ -131,24 +139,25 @@ func readBack(forms map[string]spot, text, other string) map[spot]string {
 	if match == nil {
 		return nil
 	}
-	texts := map[spot]string{}
+
+	texts := map[valuePart]string{}
 	for i, place := range places {
 		read := match[i+1]
 		if place.encoded {
 			decoded, err := base64.StdEncoding.DecodeString(read)
 			if err != nil {
-				continue
+				continue // The live text is not base64, so it cannot be such a value.
 			}
 			read = string(decoded)
 		}
-		texts[place.spot] = read
+		texts[place.valuePart] = read
 	}
 	return texts
 }
 
-// shapeOf returns the pattern for another value in the place of this one. A PEM block has its own end,
-// so the certificates of a chain stay apart.
-func shapeOf(value string) string {
+// patternFor returns a group of a regular expression that matches another value in the place of this one. A PEM block
+// is matched up to its own END line, so that the certificates of a chain stay apart.
+func patternFor(value string) string {
 	if !strings.HasPrefix(value, "-----BEGIN ") {
 		return "(.+?)"
 	}
@@ -156,8 +165,8 @@ func shapeOf(value string) string {
 	return `(-----BEGIN .+?-----END [A-Z ]+-----` + trailingSpace + ")"
 }
 
-// eachText calls visit for each text of an object with its JSON pointer. The data of a Secret is
-// decoded.
+// eachText calls visit for each string and number of an object, with its JSON pointer. The data of a Secret is
+// decoded. Booleans and nulls cannot be generated values.
 func eachText(obj *unstructured.Unstructured, visit func(pointer, text string)) {
 	for at, leaf := range jsonvalue.Leaves(obj.Object) {
 		if _, isBool := leaf.(bool); leaf != nil && !isBool {
@@ -167,7 +176,8 @@ func eachText(obj *unstructured.Unstructured, visit func(pointer, text string)) 
 	}
 }
 
-// textAt returns the text of a leaf, in clear.
+// textAt returns the text of value, which is the leaf of obj at a JSON pointer. It decodes the data of a Secret,
+// unless that is not valid base64.
 func textAt(obj *unstructured.Unstructured, at string, value any) string {
 	text := object.LeafText(value)
 	if obj.GroupVersionKind().GroupKind() != object.SecretKind || !strings.HasPrefix(at, "/data/") {

@@ -105,6 +105,13 @@ func (g Safeguard) ForLastCheck() Safeguard {
 	return g
 }
 
+// ForRollback returns a safeguard that ignores skip_safeguards. No plan has shown the deletions of a rollback, and
+// a new Namespace would take the PVCs of its StatefulSets along.
+func (g Safeguard) ForRollback() Safeguard {
+	g.skipSafeguards = false
+	return g
+}
+
 // Until returns the safeguard for checks within a step that has a deadline.
 func (g Safeguard) Until(deadline time.Time) Safeguard {
 	g.deadline = deadline

@@ -150,3 +150,33 @@ func TestAnOrphanKeepsACRDWhoseKindIsNotRecorded(t *testing.T) {
 		k.wantIntact(s)
 	})
 }
+
+func TestAnOrphanKeepsItsCRDFromBeingRecreated(t *testing.T) {
+	t.Parallel()
+	k := irregularKinds[0]
+	recreated := strings.Replace(k.crd(), ".GROUP}", ".GROUP, annotations: {terraform-provider-component/update-policy: recreate}}", 1)
+
+	for name, instance := range map[string]string{"while it leaves": "", "while it is rendered": k.instance(keptByPolicy)} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := k.unguardedStory(t, k.crd()+k.instance(keptByPolicy))
+			s.mustApply()
+
+			s.write(recreated + instance)
+			_, err := s.apply()
+			s.wantError(err, "cannot be removed yet", k.crdID(), k.instanceID())
+			k.wantIntact(s)
+		})
+	}
+
+	t.Run("but no other instance does", func(t *testing.T) {
+		t.Parallel()
+		s := k.unguardedStory(t, k.crd())
+		s.mustApply()
+		s.create(k.instance(""))
+
+		s.write(recreated)
+		s.mustApply()
+		s.compare(true, s.live(k.instanceID()) == nil)
+	})
+}

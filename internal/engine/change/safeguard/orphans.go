@@ -3,7 +3,9 @@ package safeguard
 import (
 	"context"
 	"fmt"
+	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -28,6 +30,29 @@ func (g Safeguard) checkOrphans(ctx context.Context, removals []*record.Removal)
 		existing = append(existing, removal)
 	}
 	return g.refusal(endangeredOrphans(existing))
+}
+
+// checkOrphansInRecreated refuses to recreate a type or Namespace with an object that a prune would keep. That
+// object may leave in this apply, or still be among the changes.
+func (g Safeguard) checkOrphansInRecreated(
+	ctx context.Context, changes []*decide.Change, leaving []*record.Removal,
+) error {
+	if len(rootsAmong(changes, isRecreated)) == 0 {
+		return nil
+	}
+
+	removals := slices.DeleteFunc(slices.Clone(leaving), func(removal *record.Removal) bool { return !removal.Orphan })
+	for _, change := range changes {
+		switch {
+		case change.Recorded == nil:
+			// The object is new to the component, so no policy keeps it yet.
+		case isRecreated(change):
+			removals = append(removals, &record.Removal{Item: *change.Recorded})
+		case record.RemovalOnPrune(*change.Recorded).Orphan:
+			removals = append(removals, record.RemovalOnPrune(*change.Recorded))
+		}
+	}
+	return g.checkOrphans(ctx, removals)
 }
 
 // endangeredOrphans returns a line about each type or Namespace that is deleted, but contains objects that

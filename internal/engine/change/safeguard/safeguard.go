@@ -173,9 +173,10 @@ func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal)
 
 // CheckRecreated is [Safeguard.Check] for objects that are deleted and recreated. A type or a
 // Namespace loses its content that way, too. A recreation waits for nothing, so it puts off no decision.
-func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change) error {
+// leaving are the objects that the same apply prunes or orphans.
+func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change, leaving []*record.Removal) error {
 	if g.skipSafeguards {
-		return nil
+		return g.checkOrphansInRecreated(ctx, changes, leaving)
 	}
 
 	g.isLastCheck = true

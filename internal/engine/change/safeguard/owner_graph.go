@@ -99,10 +99,7 @@ func (graph *ownerGraph) trace(o *occupant) fate {
 
 // fateOfOwner returns the fate that one owner passes on to a child.
 func (graph *ownerGraph) fateOfOwner(child *occupant, ref metav1.OwnerReference) fate {
-	kind := kindOf(ref)
-	// A reference has no namespace. The owner is in that of the child, or is cluster-scoped.
-	for _, namespace := range []string{child.Namespace, ""} {
-		id := object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: namespace, Name: ref.Name}
+	for _, id := range possibleOwners(child, ref) {
 		if owner := graph.objects[id]; owner != nil && owner.UID == ref.UID {
 			return graph.fateOf(owner)
 		}
@@ -111,7 +108,7 @@ func (graph *ownerGraph) fateOfOwner(child *occupant, ref metav1.OwnerReference)
 		}
 	}
 
-	if graph.listed.HasAny(scope{kind, child.Namespace}, scope{kind, ""}) {
+	if graph.hasListed(kindOf(ref), child.Namespace) {
 		// The list of the owner's kind lacks it, or has another object with its name.
 		return garbage
 	}
@@ -121,6 +118,34 @@ func (graph *ownerGraph) fateOfOwner(child *occupant, ref metav1.OwnerReference)
 		return follows
 	}
 	return stays
+}
+
+// hasListed reports whether the graph has all objects of a kind in a namespace.
+func (graph *ownerGraph) hasListed(kind schema.GroupKind, namespace string) bool {
+	return graph.listed.HasAny(scope{kind, namespace}, scope{kind, ""})
+}
+
+// unreadOwners returns the possible owners of the objects of others, as far as no list covers them.
+func (graph *ownerGraph) unreadOwners() sets.Set[object.ID] {
+	unread := sets.New[object.ID]()
+	for _, child := range graph.objects {
+		for _, ref := range child.OwnerReferences {
+			if !child.own && !graph.hasListed(kindOf(ref), child.Namespace) {
+				unread.Insert(possibleOwners(child, ref)...)
+			}
+		}
+	}
+	return unread
+}
+
+// possibleOwners returns the IDs that an owner reference can mean. It has no namespace, so the owner is in that of
+// the child, or is cluster-scoped.
+func possibleOwners(child *occupant, ref metav1.OwnerReference) []object.ID {
+	kind := kindOf(ref)
+	return []object.ID{
+		{Group: kind.Group, Kind: kind.Kind, Namespace: child.Namespace, Name: ref.Name},
+		{Group: kind.Group, Kind: kind.Kind, Name: ref.Name},
+	}
 }
 
 // fateOfSources returns the fate of a by-product, which is that of the source that exists.

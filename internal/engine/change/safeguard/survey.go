@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -82,6 +84,9 @@ func (g Safeguard) survey(
 		}
 	}
 
+	if err == nil {
+		err = g.readOwnersToDelete(ctx, r.ownerGraph)
+	}
 	if err == nil {
 		err = g.findUnnamedPVCs(ctx, r, occupants)
 	}
@@ -204,6 +209,44 @@ func (g Safeguard) list(ctx context.Context, served object.Type, namespace strin
 		list.occupants = append(list.occupants, o)
 	}
 	return list, nil
+}
+
+// readOwnersToDelete adds the owners to the graph that the component means to delete. Such an owner stays if it has
+// lost the ownership label, and then its children must stay, too.
+func (g Safeguard) readOwnersToDelete(ctx context.Context, graph *ownerGraph) error {
+	var items []*record.Item
+	for id := range graph.unreadOwners() {
+		if item := g.deleted[id]; item != nil {
+			items = append(items, item)
+		}
+	}
+
+	owners, err := parallel.Map(ctx, g.access.Options.Workers, items, g.readOccupant)
+	for _, owner := range owners {
+		if owner != nil {
+			graph.objects[owner.id] = owner
+		}
+	}
+	return err
+}
+
+// readOccupant reads one object of the component. It returns nil if the object is gone.
+func (g Safeguard) readOccupant(ctx context.Context, item *record.Item) (*occupant, error) {
+	limited, done := g.acquire(ctx)
+	defer done()
+	live, err := observe.GetItem(limited, g.access, item)
+	switch {
+	case g.toleratesReadError(err):
+		return nil, nil
+	case live == nil:
+		return nil, err
+	}
+
+	var partial metav1.PartialObjectMetadata
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, &partial); err != nil {
+		return nil, fmt.Errorf("reading the metadata of %s: %w", item.ID, err)
+	}
+	return g.occupantOf(ctx, item.ID.GroupKind(), partial.ObjectMeta)
 }
 
 // findUnnamedPVCs notes which of the instances that would be deleted with their type own a PVC that the plan has

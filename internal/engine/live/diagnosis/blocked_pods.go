@@ -35,7 +35,8 @@ func (f *Descendants) blockedAmong(pods []*corev1.Pod) (blocked []blockedPod) {
 func awaitsFirstContainer(pod *corev1.Pod) bool {
 	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		waiting := container.State.Waiting
-		if waiting == nil || waiting.Reason != "ContainerCreating" && waiting.Reason != "PodInitializing" {
+		isStarting := waiting != nil && (waiting.Reason == "ContainerCreating" || waiting.Reason == "PodInitializing")
+		if !isStarting {
 			return false
 		}
 	}
@@ -45,11 +46,14 @@ func awaitsFirstContainer(pod *corev1.Pod) bool {
 // portHeldBy returns a host port for which the pod waits, and which another pod has; 0 if there is none.
 func (p blockedPod) portHeldBy(holder *corev1.Pod) int32 {
 	node := tiedNode(p.Pod)
-	if !strings.Contains(p.why, "free ports") || node != "" && node != holder.Spec.NodeName {
+	lacksPort := strings.Contains(p.why, "free ports")
+	needsOtherNode := node != "" && node != holder.Spec.NodeName
+	if !lacksPort || needsOtherNode {
 		return 0
 	}
 	for _, wanted := range portsOf(p.Pod) {
-		if slices.ContainsFunc(portsOf(holder), func(held corev1.ContainerPort) bool { return collide(wanted, held) }) {
+		collides := func(held corev1.ContainerPort) bool { return collide(wanted, held) }
+		if slices.ContainsFunc(portsOf(holder), collides) {
 			return wanted.HostPort
 		}
 	}
@@ -79,7 +83,8 @@ func (p blockedPod) pvcHeldBy(holder *corev1.Pod, pvcs []unstructured.Unstructur
 		modes, _, _ := unstructured.NestedStringSlice(pvc.Object, "spec", "accessModes")
 		volume, _, _ := unstructured.NestedString(pvc.Object, "spec", "volumeName")
 		isOfOtherPod := slices.Contains(modes, onePod) && strings.Contains(p.why, onePod)
-		isOnOtherNode := p.Spec.NodeName != holder.Spec.NodeName && strings.Contains(p.why, `Multi-Attach error for volume "`+volume+`"`)
+		isOnOtherNode := p.Spec.NodeName != holder.Spec.NodeName &&
+			strings.Contains(p.why, `Multi-Attach error for volume "`+volume+`"`)
 		if isOfOtherPod || isOnOtherNode {
 			return pvc.GetName()
 		}
@@ -88,6 +93,6 @@ func (p blockedPod) pvcHeldBy(holder *corev1.Pod, pvcs []unstructured.Unstructur
 }
 
 func mountsPVC(pod *corev1.Pod, pvc *unstructured.Unstructured) bool {
-	return pod.Namespace == pvc.GetNamespace() &&
-		slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool { return pvcName(pod, volume) == pvc.GetName() })
+	isPVC := func(volume corev1.Volume) bool { return pvcName(pod, volume) == pvc.GetName() }
+	return pod.Namespace == pvc.GetNamespace() && slices.ContainsFunc(pod.Spec.Volumes, isPVC)
 }

@@ -53,9 +53,14 @@ func reasonsOf(u Unready, f *Descendants) []string {
 		phase, _, _ = unstructured.NestedString(u.Live.Object, "status", "phase")
 	}
 	return []string{
-		trouble, conditionReason(u.Live, "True", "Failed", "Stalled", "ReplicaFailure", "Degraded"), warning, state,
+		trouble,
+		conditionReason(u.Live, "True", "Failed", "Stalled", "ReplicaFailure", "Degraded"),
+		warning,
+		state,
 		conditionReason(u.Live, "False", "Ready", "Synced", "Available", "Established", "Accepted", "Programmed"),
-		f.lastWarning(u.UID), phase, last,
+		f.lastWarning(u.UID),
+		phase,
+		last,
 	}
 }
 
@@ -64,7 +69,9 @@ func unreadyPods(pods []*corev1.Pod) []*corev1.Pod {
 	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
 		return pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded || status.IsPodReady(pod)
 	})
-	slices.SortStableFunc(pods, func(a, b *corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
+	slices.SortStableFunc(pods, func(a, b *corev1.Pod) int {
+		return b.CreationTimestamp.Compare(a.CreationTimestamp.Time)
+	})
 	return pods
 }
 
@@ -78,7 +85,11 @@ func podTrouble(pod *corev1.Pod) string {
 	}
 	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		waiting := cmp.Or(container.State.Waiting, &corev1.ContainerStateWaiting{}).Reason
-		ended := cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{})
+		ended := cmp.Or(
+			container.State.Terminated,
+			container.LastTerminationState.Terminated,
+			&corev1.ContainerStateTerminated{},
+		)
 		switch {
 		case container.Ready:
 		case ended.Reason == "OOMKilled":

@@ -22,12 +22,17 @@ func nodeRemark(pod *corev1.Pod) string {
 // tiedNode returns the only node on which a pod of a DaemonSet can run; empty for other pods.
 func tiedNode(pod *corev1.Pod) string {
 	affinity := pod.Spec.Affinity
-	if affinity == nil || affinity.NodeAffinity == nil || affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution == nil {
+	if affinity == nil || affinity.NodeAffinity == nil {
 		return ""
 	}
-	for _, term := range affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms {
+	required := affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution
+	if required == nil {
+		return ""
+	}
+	for _, term := range required.NodeSelectorTerms {
 		for _, field := range term.MatchFields {
-			if field.Key == metav1.ObjectNameField && field.Operator == corev1.NodeSelectorOpIn && len(field.Values) == 1 {
+			selectsByName := field.Key == metav1.ObjectNameField && field.Operator == corev1.NodeSelectorOpIn
+			if selectsByName && len(field.Values) == 1 {
 				return field.Values[0]
 			}
 		}
@@ -41,7 +46,9 @@ func daemonSetAdvice(u Unready, nodes int) []string {
 	if nodes == 0 || u.Live == nil || u.ID.GroupKind() != object.DaemonSetKind {
 		return nil
 	}
-	condition := fmt.Sprintf("ready || object.status.numberUnavailable <= %d && object.status.observedGeneration == object.metadata.generation", nodes)
+	condition := fmt.Sprintf(
+		"ready || object.status.numberUnavailable <= %d && object.status.observedGeneration == object.metadata.generation",
+		nodes)
 	rolls := !object.StrategyOf(u.Live.Object).OnDelete
 	if rolls {
 		condition += " && object.status.updatedNumberScheduled == object.status.desiredNumberScheduled"
@@ -52,8 +59,10 @@ func daemonSetAdvice(u Unready, nodes int) []string {
 		fmt.Sprintf("     ready_when = { %q = %q }", u.ID.String(), condition),
 	}
 	updated, _, _ := unstructured.NestedInt64(u.Live.Object, "status", "updatedNumberScheduled")
-	if desired, _, _ := unstructured.NestedInt64(u.Live.Object, "status", "desiredNumberScheduled"); rolls && updated < desired {
-		lines = append(lines, fmt.Sprintf(" Kubernetes updates the other pods only if maxUnavailable or maxSurge of the DaemonSet is above %d.", nodes))
+	desired, _, _ := unstructured.NestedInt64(u.Live.Object, "status", "desiredNumberScheduled")
+	if rolls && updated < desired {
+		lines = append(lines, fmt.Sprintf(
+			" Kubernetes updates the other pods only if maxUnavailable or maxSurge of the DaemonSet is above %d.", nodes))
 	}
 	return lines
 }

@@ -60,8 +60,12 @@ func DescendantsOf(objects []*unstructured.Unstructured) *Descendants {
 	f := &Descendants{parents: map[types.UID][]types.UID{}}
 	for _, obj := range objects {
 		f.addOwners(obj)
-		if pod := new(corev1.Pod); object.IDOf(obj).GroupKind() == object.PodKind &&
-			runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, pod) == nil {
+		if object.IDOf(obj).GroupKind() != object.PodKind {
+			continue
+		}
+		pod := new(corev1.Pod)
+		err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, pod)
+		if err == nil {
 			f.pods = append(f.pods, pod)
 		}
 	}
@@ -82,7 +86,8 @@ func (f *Descendants) addOwners(obj metav1.Object) []metav1.OwnerReference {
 		f.owners = map[object.ID]types.UID{}
 		f.revisions = map[types.UID]int{}
 	}
-	if revision, err := strconv.Atoi(obj.GetAnnotations()[RevisionAnnotation]); err == nil && len(owners) > 0 {
+	revision, err := strconv.Atoi(obj.GetAnnotations()[RevisionAnnotation])
+	if err == nil && len(owners) > 0 {
 		f.revisions[obj.GetUID()] = revision
 	}
 	for _, owner := range owners {
@@ -95,7 +100,9 @@ func (f *Descendants) addOwners(obj metav1.Object) []metav1.OwnerReference {
 
 // readOwners reads the owners of the owners. The chain ends at a kind that cannot be read. The error
 // says why, unless the kind is not served.
-func (f *Descendants) readOwners(ctx context.Context, c *cluster.Cluster, namespace string, owners []metav1.OwnerReference) error {
+func (f *Descendants) readOwners(
+	ctx context.Context, c *cluster.Cluster, namespace string, owners []metav1.OwnerReference,
+) error {
 	var failures []error
 	read := map[schema.GroupKind]bool{}
 	for len(owners) > 0 {
@@ -125,7 +132,8 @@ func (f *Descendants) readWarnings(ctx context.Context, s *session.Access, names
 	f.hide("events", err)
 	for _, item := range items {
 		var event corev1.Event
-		if runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, &event) == nil && event.Type == corev1.EventTypeWarning {
+		decodeErr := runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, &event)
+		if decodeErr == nil && event.Type == corev1.EventTypeWarning {
 			event.Message = s.Clean(event.Message)
 			f.warnings = append(f.warnings, event)
 		}
@@ -146,7 +154,8 @@ func (f *Descendants) UnreadySince(uid types.UID) time.Time {
 	for _, pod := range f.PodsOf(uid) {
 		for _, condition := range pod.Status.Conditions {
 			at := condition.LastTransitionTime.Time
-			if condition.Type == corev1.PodReady && condition.Status != corev1.ConditionTrue && (since.IsZero() || at.Before(since)) {
+			isUnready := condition.Type == corev1.PodReady && condition.Status != corev1.ConditionTrue
+			if isUnready && (since.IsZero() || at.Before(since)) {
 				since = at
 			}
 		}
@@ -192,7 +201,8 @@ func (f *Descendants) EventLines(uid types.UID, now time.Time, known []string) [
 		if about.UID != uid {
 			on = fmt.Sprintf(" on %s %s", about.Kind, about.Name)
 		}
-		lines = append(lines, fmt.Sprintf("   Event%s (%s)   %s: %s", on, EventTimes(event, now), event.Reason, clip(event.Message)))
+		lines = append(lines,
+			fmt.Sprintf("   Event%s (%s)   %s: %s", on, EventTimes(event, now), event.Reason, clip(event.Message)))
 	}
 	return lines
 }
@@ -200,7 +210,8 @@ func (f *Descendants) EventLines(uid types.UID, now time.Time, known []string) [
 // causeIn returns the cause in a message such as "Failed to pull image: CAUSE". The state of a
 // container has the same cause, with other words before it.
 func causeIn(message string) string {
-	if _, cause, ok := strings.Cut(message, ": "); ok && len(cause) > len(message)/2 {
+	_, cause, ok := strings.Cut(message, ": ")
+	if ok && len(cause) > len(message)/2 {
 		return cause
 	}
 	return message

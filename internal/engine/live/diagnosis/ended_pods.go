@@ -34,7 +34,8 @@ func withoutReplaced(pods []*corev1.Pod, isNewest func(replicaSet types.UID) boo
 		if set == "" || !hasEnded(pod) {
 			return false
 		}
-		return active.Has(set) || pod != latest[set] || !isNewest(set)
+		explainsFailure := !active.Has(set) && pod == latest[set] && isNewest(set)
+		return !explainsFailure
 	})
 }
 

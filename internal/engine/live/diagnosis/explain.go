@@ -64,7 +64,8 @@ func Explain(ctx context.Context, s *session.Access, unready []Unready) Explanat
 			lines = append(lines, fmt.Sprintf(" and %d more", len(unready)-fault.ExplainLimit))
 			break
 		}
-		own := append([]string{fmt.Sprintf(" %s   %s", cmp.Or(u.Key, u.ID.String()), u.Status)}, ConditionLines(u.Live)...)
+		headline := fmt.Sprintf(" %s   %s", cmp.Or(u.Key, u.ID.String()), u.Status)
+		own := append([]string{headline}, ConditionLines(u.Live)...)
 		if u.ID.Namespace != "" {
 			own = familyLines(ctx, s, families, u, own)
 		}
@@ -72,8 +73,9 @@ func Explain(ctx context.Context, s *session.Access, unready []Unready) Explanat
 	}
 	for _, namespace := range slices.Sorted(maps.Keys(families)) {
 		if what := strings.Join(families[namespace].Unreadable, " and "); what != "" {
-			lines = append(lines, "", fmt.Sprintf(" The provider has no permission to list the %s of namespace %s, so their details "+
-				"are missing here.", what, namespace))
+			lines = append(lines, "", fmt.Sprintf(
+				" The provider has no permission to list the %s of namespace %s, so their details "+
+					"are missing here.", what, namespace))
 		}
 	}
 	return Explanation{Lines: lines, Culprit: culpritAmong(unready, families)}
@@ -91,7 +93,9 @@ func (all familiesByNamespace) in(ctx context.Context, s *session.Access, namesp
 
 // familyLines appends lines about the Pods of an object, about the events of both, and about what
 // keeps the Pods from their nodes.
-func familyLines(ctx context.Context, s *session.Access, families familiesByNamespace, u Unready, lines []string) []string {
+func familyLines(
+	ctx context.Context, s *session.Access, families familiesByNamespace, u Unready, lines []string,
+) []string {
 	f := families.in(ctx, s, u.ID.Namespace)
 	pods, quoted := DescribePods(ctx, s, f.PodsOf(u.UID))
 	if !quoted && len(u.LastPods) > 0 {

@@ -30,7 +30,9 @@ type formerWorkload struct {
 
 // formerWorkloadLines is for an upgrade that renames a workload, or changes its kind. The new pods may then wait for the
 // old ones, whose prune waits for the new ones. inTheWay means that the old pods are known to hold a port or a volume.
-func formerWorkloadLines(ctx context.Context, s *session.Access, families familiesByNamespace, u Unready) (lines []string, inTheWay bool) {
+func formerWorkloadLines(
+	ctx context.Context, s *session.Access, families familiesByNamespace, u Unready,
+) (lines []string, inTheWay bool) {
 	f := families.in(ctx, s, u.ID.Namespace)
 	pods := f.PodsOf(u.UID)
 	blocked := f.blockedAmong(pods)
@@ -54,7 +56,9 @@ func formerWorkloadLines(ctx context.Context, s *session.Access, families famili
 
 // formerWorkloads returns those of the objects that have pods. It finds them by name, because the objects of a Helm
 // release have no recorded UID.
-func formerWorkloads(ctx context.Context, s *session.Access, families familiesByNamespace, toRemove []object.ID) (all []formerWorkload) {
+func formerWorkloads(
+	ctx context.Context, s *session.Access, families familiesByNamespace, toRemove []object.ID,
+) (all []formerWorkload) {
 	for _, id := range toRemove {
 		if id.Namespace == "" {
 			continue
@@ -104,8 +108,9 @@ func (w formerWorkload) advice(successors []*corev1.Pod) []string {
 }
 
 func (w formerWorkload) ownsPVCs() bool {
+	isWorkload := func(owner metav1.OwnerReference) bool { return owner.UID == w.uid }
 	return slices.ContainsFunc(w.pvcs, func(pvc unstructured.Unstructured) bool {
-		return slices.ContainsFunc(pvc.GetOwnerReferences(), func(owner metav1.OwnerReference) bool { return owner.UID == w.uid })
+		return slices.ContainsFunc(pvc.GetOwnerReferences(), isWorkload)
 	})
 }
 

@@ -81,7 +81,8 @@ const eventPause = 250 * time.Millisecond
 // reasonsAbout returns the reasons of the events about an object.
 func reasonsAbout(obj *unstructured.Unstructured, events []unstructured.Unstructured) (reasons []string) {
 	for _, event := range events {
-		if uid, _, _ := unstructured.NestedString(event.Object, "involvedObject", "uid"); uid == string(obj.GetUID()) {
+		uid, _, _ := unstructured.NestedString(event.Object, "involvedObject", "uid")
+		if uid == string(obj.GetUID()) {
 			reason, _, _ := unstructured.NestedString(event.Object, "reason")
 			reasons = append(reasons, reason)
 		}

@@ -22,14 +22,17 @@ const (
 
 // StartedContainers returns the containers of a pod that have a log, with the number of their restarts.
 func StartedContainers(pod *corev1.Pod) []corev1.ContainerStatus {
-	return slices.DeleteFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), func(c corev1.ContainerStatus) bool {
+	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
+	return slices.DeleteFunc(containers, func(c corev1.ContainerStatus) bool {
 		return c.State.Running == nil && c.State.Terminated == nil
 	})
 }
 
 // ReadLog passes the masked lines of a container's log to a function. With follow, it continues
 // until the container or the context ends.
-func ReadLog(ctx context.Context, s *session.Access, pod *corev1.Pod, container string, follow bool, each func(line string)) error {
+func ReadLog(
+	ctx context.Context, s *session.Access, pod *corev1.Pod, container string, follow bool, each func(line string),
+) error {
 	stream, err := s.ProviderCluster().StreamLog(ctx, pod.Namespace, pod.Name, container, pastLines, follow)
 	if err != nil {
 		return err
@@ -40,7 +43,9 @@ func ReadLog(ctx context.Context, s *session.Access, pod *corev1.Pod, container 
 	lines.Split(cluster.ScanLog)
 	var keys redact.KeyLines
 	for lines.Scan() {
-		if line := strings.TrimRight(s.Clean(strings.TrimRight(keys.Mask(lines.Text()), "\r\n")), " \t\n"); line != "" {
+		withoutKeys := strings.TrimRight(keys.Mask(lines.Text()), "\r\n")
+		line := strings.TrimRight(s.Clean(withoutKeys), " \t\n")
+		if line != "" {
 			each(clip(line))
 		}
 	}

@@ -22,11 +22,14 @@ type Needed map[object.ID]string
 // AskPods finds out which of the objects are named by unfinished pods that descend from the ancestors. It
 // lists the pods of each namespace once, and the owners only of pods that name one of the objects. If it
 // cannot list the owners, each pod with an owner counts. If it cannot list the pods, the answer is incomplete.
-func AskPods(ctx context.Context, s *session.Access, ancestors map[object.ID]*unstructured.Unstructured, ids []object.ID) (Needed, error) {
+func AskPods(
+	ctx context.Context, s *session.Access, ancestors map[object.ID]*unstructured.Unstructured, ids []object.ID,
+) (Needed, error) {
 	asked := map[object.ID]bool{}
 	namespaces := map[string]bool{}
 	for _, id := range ids {
-		asked[id], namespaces[id.Namespace] = true, true
+		asked[id] = true
+		namespaces[id.Namespace] = true
 	}
 	needed := Needed{}
 	var failures []error
@@ -48,7 +51,8 @@ func AskPods(ctx context.Context, s *session.Access, ancestors map[object.ID]*un
 // neededBy returns what those pods need that descend from one of the ancestors. With gaps in the family,
 // any pod with an owner may.
 func (f *Descendants) neededBy(
-	pods []unstructured.Unstructured, ancestors map[object.ID]*unstructured.Unstructured, asked map[object.ID]bool, gaps bool,
+	pods []unstructured.Unstructured, ancestors map[object.ID]*unstructured.Unstructured,
+	asked map[object.ID]bool, gaps bool,
 ) Needed {
 	uids := map[types.UID]bool{}
 	for _, ancestor := range ancestors {
@@ -56,7 +60,8 @@ func (f *Descendants) neededBy(
 	}
 	needed := Needed{}
 	for i := range pods {
-		if mayDescend := gaps && len(pods[i].GetOwnerReferences()) > 0; !mayDescend && !f.isBelowAny(pods[i].GetUID(), uids) {
+		mayDescend := gaps && len(pods[i].GetOwnerReferences()) > 0
+		if !mayDescend && !f.isBelowAny(pods[i].GetUID(), uids) {
 			continue
 		}
 		for _, id := range needsOf(&pods[i], asked) {

@@ -15,7 +15,9 @@ import (
 )
 
 // pendingPVCLines names the pending PVCs of a workload's unscheduled pods, which the scheduler does not.
-func pendingPVCLines(ctx context.Context, s *session.Access, f *Descendants, workload *unstructured.Unstructured, pods []*corev1.Pod) []string {
+func pendingPVCLines(
+	ctx context.Context, s *session.Access, f *Descendants, workload *unstructured.Unstructured, pods []*corev1.Pod,
+) []string {
 	var lines []string
 	seen := map[string]bool{}
 	for _, pod := range pods[:min(len(pods), podLimit)] {
@@ -32,7 +34,8 @@ func pendingPVCLines(ctx context.Context, s *session.Access, f *Descendants, wor
 			class, _ := classOf(pvc.Object)
 			lines = append(lines, fmt.Sprintf("   PVC %s   Pending, with %s", name, classText(class)))
 			lines = append(lines, f.EventLines(pvc.GetUID(), s.Now(), lines)...)
-			if wanted := otherClass(ctx, s, pvcTemplate(workload, volume.Name), pvc); wanted != "" {
+			wanted := otherClass(ctx, s, pvcTemplate(workload, volume.Name), pvc)
+			if wanted != "" {
 				lines = append(lines,
 					fmt.Sprintf(" Its template has %s, but a PVC keeps its class. This PVC has no volume yet. To recreate it, run:", wanted),
 					// Both come back under the same names, and kubectl can wait for their successors to vanish.
@@ -69,10 +72,14 @@ func pvcTemplate(workload *unstructured.Unstructured, volume string) (found map[
 
 // otherClass describes the class of a template if a PVC is known to have another one. It is empty
 // otherwise, and for a PVC that names a volume, which may have data.
-func otherClass(ctx context.Context, s *session.Access, template map[string]any, pvc *unstructured.Unstructured) string {
+func otherClass(
+	ctx context.Context, s *session.Access, template map[string]any, pvc *unstructured.Unstructured,
+) string {
 	has, _ := classOf(pvc.Object)
-	switch wanted, isSet := classOf(template); {
-	case template == nil, has == wanted, jsonvalue.MapIn(pvc.Object, "spec")["volumeName"] != nil:
+	wanted, isSet := classOf(template)
+	namesVolume := jsonvalue.MapIn(pvc.Object, "spec")["volumeName"] != nil
+	switch {
+	case template == nil, has == wanted, namesVolume:
 		return ""
 	case isSet:
 		return classText(wanted)
@@ -93,7 +100,8 @@ func mayBeDefault(ctx context.Context, s *session.Access, name string) bool {
 		return cluster.ReasonOf(err) != cluster.NotFound
 	}
 	annotations := class.GetAnnotations()
-	return annotations["storageclass.kubernetes.io/is-default-class"] == "true" || annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true"
+	return annotations["storageclass.kubernetes.io/is-default-class"] == "true" ||
+		annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true"
 }
 
 // classOf returns the storage class of a PVC or a template, and whether it names one.

@@ -14,7 +14,8 @@ import (
 // nothing that a container has written, and counts no restarts, so it rarely changes. The pods must be
 // those of the latest revision.
 func PodCause(pods []*corev1.Pod) string {
-	for _, pod := range withoutReplaced(pods, func(types.UID) bool { return true }) {
+	isNewest := func(types.UID) bool { return true }
+	for _, pod := range withoutReplaced(pods, isNewest) {
 		if cause := causeOfPod(pod); cause != "" && pod.DeletionTimestamp == nil {
 			return fmt.Sprintf("pod %s: %s", podName(pod), cause)
 		}

@@ -65,7 +65,9 @@ func ConditionLines(obj *unstructured.Unstructured) []string {
 func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (lines []string, quoted bool) {
 	if s.HidesLogs() {
 		// The last message of a container can be the end of its log.
-		return describePods(pods, func(string) string { return "message hidden" }, func(*corev1.Pod, podLine) string { return "" })
+		hideMessage := func(string) string { return "message hidden" }
+		noLog := func(*corev1.Pod, podLine) string { return "" }
+		return describePods(pods, hideMessage, noLog)
 	}
 	return describePods(pods, s.Clean, func(pod *corev1.Pod, line podLine) string {
 		return lastLog(ctx, line.Previous, func(previous bool) (string, error) {
@@ -75,7 +77,9 @@ func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (l
 }
 
 // describePods does the work of [DescribePods]. clean masks the secrets in a text.
-func describePods(pods []*corev1.Pod, clean func(string) string, logOf func(*corev1.Pod, podLine) string) (lines []string, quoted bool) {
+func describePods(
+	pods []*corev1.Pod, clean func(string) string, logOf func(*corev1.Pod, podLine) string,
+) (lines []string, quoted bool) {
 	troubled := 0
 	logs := 0
 	for _, pod := range heldUpFirst(pods) {
@@ -112,7 +116,8 @@ func podLines(pod *corev1.Pod, clean func(string) string) []podLine {
 		lines = append(lines, podLine{Text: fmt.Sprintf("   Pod %s   %s", podOnNode(pod), text)})
 	}
 	for i, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		text := containerText(container, roleOf(pod, i < len(pod.Status.InitContainerStatuses)), clean)
+		isInit := i < len(pod.Status.InitContainerStatuses)
+		text := containerText(container, roleOf(pod, isInit), clean)
 		if text == "" {
 			continue
 		}

@@ -13,7 +13,8 @@ import (
 // have the same labels, and pods that have ended, such as evicted ones, can stay for a long time.
 func RemainingPods(workload object.ID, pods []*corev1.Pod) []*corev1.Pod {
 	return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
-		return hasEnded(pod) && pod.DeletionTimestamp == nil || !object.OwnsPod(workload, "", pod)
+		isLeftover := hasEnded(pod) && pod.DeletionTimestamp == nil
+		return isLeftover || !object.OwnsPod(workload, "", pod)
 	})
 }
 

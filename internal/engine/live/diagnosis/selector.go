@@ -18,7 +18,9 @@ func ListPods(ctx context.Context, s *session.Access, namespace, selector string
 	items, err := s.ProviderCluster().List(ctx, cluster.PodType, namespace, selector)
 	var pods []*corev1.Pod
 	for i := range items {
-		if pod := new(corev1.Pod); runtime.DefaultUnstructuredConverter.FromUnstructured(items[i].Object, pod) == nil {
+		pod := new(corev1.Pod)
+		decodeErr := runtime.DefaultUnstructuredConverter.FromUnstructured(items[i].Object, pod)
+		if decodeErr == nil {
 			pods = append(pods, pod)
 		}
 	}

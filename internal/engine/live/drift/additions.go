@@ -43,9 +43,10 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	if err != nil {
 		return nil, err
 	}
-	fromArgoCDServer, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+	argoCDEntries := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return !fieldmanager.IsArgoCDServer(entry)
-	})...)
+	})
+	fromArgoCDServer, err := cluster.FieldsOf(argoCDEntries...)
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +70,8 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 			addition.Keys = fields.KeysInItems(was, is)
 		}
 		extended := addition.Entries != nil || addition.AppendedByHand || !addition.Keys.IsEmpty()
-		if extended || !reflect.DeepEqual(was, whole) {
+		hasOmittedKeys := !reflect.DeepEqual(was, whole)
+		if extended || hasOmittedKeys {
 			all = append(all, addition)
 		}
 	}
@@ -112,7 +114,8 @@ func (p *Projection) IgnoredAdditions(live *unstructured.Unstructured, patterns 
 			continue // These are fields of their own, which [Projection.Select] finds.
 		}
 		is, _ := fields.At(live.Object, path)
-		if keys := fields.IgnoredKeys(rest, is); !keys.IsEmpty() && !reflect.DeepEqual(keys.AddTo(asked), asked) {
+		keys := fields.IgnoredKeys(rest, is)
+		if !keys.IsEmpty() && !reflect.DeepEqual(keys.AddTo(asked), asked) {
 			all = append(all, fields.Addition{Path: path.Copy(), Keys: keys})
 		}
 	}
@@ -143,7 +146,8 @@ func fieldsOfControllers(s *session.Access, live *unstructured.Unstructured) (*f
 // toleratesAdditions reports whether a kind neither grants access nor runs code. The names also cover the
 // policies and roles of network plugins and meshes.
 func toleratesAdditions(kind schema.GroupKind) bool {
-	grants := slices.ContainsFunc([]string{"Role", "RoleBinding", "NetworkPolicy", "AuthorizationPolicy"}, func(suffix string) bool {
+	suffixes := []string{"Role", "RoleBinding", "NetworkPolicy", "AuthorizationPolicy"}
+	grants := slices.ContainsFunc(suffixes, func(suffix string) bool {
 		return strings.HasSuffix(kind.Kind, suffix)
 	})
 	return !grants && !object.ControlsPods(kind) && kind != crd.Kind

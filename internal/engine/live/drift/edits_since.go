@@ -29,7 +29,9 @@ type Edit struct {
 
 // EditSince returns the edit of the live object since the answer to its write; nil if there is none. That answer
 // already has the changes of admission. What controllers have written is no edit, because they respell values.
-func (c Comparison) EditSince(ctx context.Context, s *session.Access, written *unstructured.Unstructured) (*Edit, error) {
+func (c Comparison) EditSince(
+	ctx context.Context, s *session.Access, written *unstructured.Unstructured,
+) (*Edit, error) {
 	if reflect.DeepEqual(compared(c.Planned, written.Object, nil), compared(c.Planned, c.Live.Object, nil)) {
 		return nil, nil
 	}
@@ -56,8 +58,10 @@ func (c Comparison) EditSince(ctx context.Context, s *session.Access, written *u
 		if err != nil {
 			return nil, err
 		}
-		if set := fields.Filter(changed, func(path fieldpath.Path) bool { return fields.Overlaps(owned, path) }); !set.Empty() {
-			edit.Fields, edit.Managers = edit.Fields.Union(set), jsonvalue.Union(edit.Managers, []string{entry.Manager})
+		set := fields.Filter(changed, func(path fieldpath.Path) bool { return fields.Overlaps(owned, path) })
+		if !set.Empty() {
+			edit.Fields = edit.Fields.Union(set)
+			edit.Managers = jsonvalue.Union(edit.Managers, []string{entry.Manager})
 		}
 	}
 	if edit.Fields.Empty() {
@@ -67,7 +71,9 @@ func (c Comparison) EditSince(ctx context.Context, s *session.Access, written *u
 }
 
 // projectSince is like [Comparison.Project] for an object of which an earlier state is known.
-func (c Comparison) projectSince(ctx context.Context, s *session.Access, written *unstructured.Unstructured) (*Projection, error) {
+func (c Comparison) projectSince(
+	ctx context.Context, s *session.Access, written *unstructured.Unstructured,
+) (*Projection, error) {
 	// The earlier state has the values behind the masks, and the live one those that are ignored.
 	applied := fields.Fill(c.Planned, written.Object, c.Item.Ignored)
 	for _, pointer := range c.Item.Ignored {
@@ -85,7 +91,9 @@ func (c Comparison) changedSince(
 	if err != nil {
 		return nil, err
 	}
-	withoutIgnored := func(obj *unstructured.Unstructured) any { return jsonvalue.Without(obj.Object, c.Item.IgnoredPatterns) }
+	withoutIgnored := func(obj *unstructured.Unstructured) any {
+		return jsonvalue.Without(obj.Object, c.Item.IgnoredPatterns)
+	}
 	before := withoutIgnored(written)
 	after := withoutIgnored(c.Live)
 	return fields.Filter(unexpected.Leaves(), func(path fieldpath.Path) bool {
@@ -103,13 +111,16 @@ func isEditor(s *session.Access, live *unstructured.Unstructured, entry metav1.M
 
 // isOmittedSince reports whether a missing field is an empty value that a controller has dropped from a custom
 // resource since it was written. The author of a removal is unknown, so any other removal is an edit.
-func (p *Projection) isOmittedSince(s *session.Access, written, live *unstructured.Unstructured, path fieldpath.Path) bool {
+func (p *Projection) isOmittedSince(
+	s *session.Access, written, live *unstructured.Unstructured, path fieldpath.Path,
+) bool {
 	kind := live.GroupVersionKind().GroupKind()
 	if object.IsBuiltin(kind.Group) {
 		return false
 	}
 	if was, _ := fields.At(written.Object, path); was == false {
-		if within, keeps := p.keepsFalse(live, patternOf(path)); keeps && !isRewritten(s, written.Object, live, within) {
+		within, keeps := p.keepsFalse(live, patternOf(path))
+		if keeps && !isRewritten(s, written.Object, live, within) {
 			return false
 		}
 	}
@@ -121,13 +132,16 @@ func (p *Projection) isOmittedSince(s *session.Access, written, live *unstructur
 	}
 	value, _ := fields.At(written.Object, path)
 	writers := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return s.Managers().Among(live.GetManagedFields(), entry) != fieldmanager.Other ||
-			slices.ContainsFunc(written.GetManagedFields(), func(former metav1.ManagedFieldsEntry) bool { return reflect.DeepEqual(former, entry) })
+		isController := s.Managers().Among(live.GetManagedFields(), entry) == fieldmanager.Other
+		isSameEntry := func(former metav1.ManagedFieldsEntry) bool { return reflect.DeepEqual(former, entry) }
+		return !isController || slices.ContainsFunc(written.GetManagedFields(), isSameEntry)
 	})
 	if fields.IsZero(value) {
 		// A controller that only drops values leaves no other trace than its status.
 		return len(writers) > 0 && fields.IsOmissible(lastName(path[:len(path)-1]), value)
 	}
-	return slices.ContainsFunc(writers, func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource == "" }) &&
-		fields.IsBlank(map[string]any{lastName(path): value}, operators.EmptyMapsOf(kind).Switches)
+	wroteObject := slices.ContainsFunc(writers, func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Subresource == ""
+	})
+	return wroteObject && fields.IsBlank(map[string]any{lastName(path): value}, operators.EmptyMapsOf(kind).Switches)
 }

@@ -42,21 +42,25 @@ func (d Detector) driftedElidedValues(
 
 // editedTexts compares elided strings by size and digest, as when the record is lost. A string that the provider still
 // manages is no edit: a webhook has rewritten it, or the API server spells its base64 differently.
-func (d Detector) editedTexts(ctx context.Context, sent map[string]any, live *unstructured.Unstructured) (map[string]string, error) {
+func (d Detector) editedTexts(
+	ctx context.Context, sent map[string]any, live *unstructured.Unstructured,
+) (map[string]string, error) {
 	edited := map[string]string{}
 	for at, inState := range jsonvalue.Texts(sent) {
 		if !diff.IsElided(inState) {
 			continue
 		}
 		value, _ := fields.LiveValue(sent, live.Object, at.Pointer())
-		if text, isText := value.(string); !isText || fields.Elide(text) == inState {
+		text, isText := value.(string)
+		if !isText || fields.Elide(text) == inState {
 			continue
 		}
 		managed, err := AppliedBy(ctx, d.Access, live)
 		if err != nil {
 			return nil, err
 		}
-		if own, _ := fields.LiveValue(sent, managed.Object, at.Pointer()); own != value {
+		own, _ := fields.LiveValue(sent, managed.Object, at.Pointer())
+		if own != value {
 			edited[at.Pointer()] = fields.ElideDrifted(sent, value)
 		}
 	}

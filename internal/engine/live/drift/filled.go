@@ -84,9 +84,10 @@ func isLarger(manifest map[string]any, at fieldpath.Path, live *unstructured.Uns
 func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
 	webhook, _ := fields.At(manifest, at[:len(at)-1])
 	policy, _ := fields.At(live.Object, at)
-	managed, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+	ofIstiod := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager != "pilot-discovery"
-	})...)
+	})
+	managed, err := cluster.FieldsOf(ofIstiod...)
 	return webhook != nil && policy == "Fail" && err == nil && managed.Has(at)
 }
 
@@ -95,7 +96,8 @@ func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructu
 func Filled(
 	ctx context.Context, s *session.Access, manifest map[string]any, live *unstructured.Unstructured,
 ) (*fieldpath.Set, []string, error) {
-	if !slices.ContainsFunc(filledFieldsOf(manifest, live), func(f filledField) bool { return len(jsonvalue.Expand(live.Object, f.pattern)) > 0 }) {
+	isInLive := func(f filledField) bool { return len(jsonvalue.Expand(live.Object, f.pattern)) > 0 }
+	if !slices.ContainsFunc(filledFieldsOf(manifest, live), isInLive) {
 		return fieldpath.NewSet(), nil, nil
 	}
 	ours, err := OwnFields(s, live)

@@ -62,7 +62,8 @@ func compared(planned, live map[string]any, path []string) map[string]any {
 		isMetadata := len(path) == 0 && name == "metadata"
 		isLabelsOrAnnotations := len(path) == 1 && (name == "labels" || name == "annotations")
 		separate := isMetadata || isLabelsOrAnnotations
-		if has, isMap := value.(map[string]any); isMap && separate && len(asked) > 0 {
+		has, isMap := value.(map[string]any)
+		if isMap && separate && len(asked) > 0 {
 			value = compared(asked, has, append(path, name))
 		}
 		part[name] = value

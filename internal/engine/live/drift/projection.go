@@ -91,7 +91,13 @@ func projectWith(converter managedfields.TypeConverter, applied, live *unstructu
 	if err != nil {
 		return nil, err
 	}
-	return &Projection{Applied: typedApplied, Live: typedLive, Fields: set.Leaves(), converter: converter, published: converter}, nil
+	return &Projection{
+		Applied:   typedApplied,
+		Live:      typedLive,
+		Fields:    set.Leaves(),
+		converter: converter,
+		published: converter,
+	}, nil
 }
 
 // Hash returns a keyed hash of the live values of the applied fields.
@@ -141,7 +147,9 @@ func (p *Projection) onlyGainedEntries(path fieldpath.Path) bool {
 	asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
 	live, _ := fields.At(p.Live.AsValue().Unstructured(), path)
 	wanted, isMap := asked.(map[string]any)
-	if entries, _ := live.(map[string]any); !isMap || len(wanted) > 0 || len(entries) == 0 {
+	entries, _ := live.(map[string]any)
+	wasEmptyMap := isMap && len(wanted) == 0
+	if !wasEmptyMap || len(entries) == 0 {
 		return false
 	}
 	reduced, _ := fields.At(p.reduced(p.Live).AsValue().Unstructured(), path)
@@ -157,7 +165,8 @@ func (p *Projection) withLive(owned *fieldpath.Set) (map[string]any, error) {
 	}
 	rest := fieldpath.NewSet()
 	owned.Iterate(func(path fieldpath.Path) {
-		if !slices.ContainsFunc(lists, func(list fieldpath.Path) bool { return len(path) > len(list) && path[:len(list)].Equals(list) }) {
+		isAbove := func(list fieldpath.Path) bool { return len(path) > len(list) && path[:len(list)].Equals(list) }
+		if !slices.ContainsFunc(lists, isAbove) {
 			rest.Insert(path.Copy())
 		}
 	})
@@ -187,7 +196,9 @@ func (p *Projection) repeating() ([]fieldpath.Path, error) {
 	all.Leaves().Iterate(func(path fieldpath.Path) {
 		// The set contains such items without their fields.
 		list := path[:len(path)-1]
-		if path[len(path)-1].Key != nil && len(list) > 0 && list[len(list)-1].FieldName != nil && !slices.ContainsFunc(lists, list.Equals) {
+		isItemWithKey := path[len(path)-1].Key != nil
+		isNamedList := len(list) > 0 && list[len(list)-1].FieldName != nil
+		if isItemWithKey && isNamedList && !slices.ContainsFunc(lists, list.Equals) {
 			lists = append(lists, list.Copy())
 		}
 	})
@@ -274,7 +285,8 @@ func (p *Projection) reduced(of *typed.TypedValue) *typed.TypedValue {
 // contentOf returns a copy that the caller may change. A merge shares maps and lists with the live object, which
 // other goroutines read.
 func contentOf(value *typed.TypedValue) (map[string]any, error) {
-	content, ok := jsonvalue.Map(value.AsValue().Unstructured(), func(leaf any) any { return leaf }).(map[string]any)
+	unchanged := func(leaf any) any { return leaf }
+	content, ok := jsonvalue.Map(value.AsValue().Unstructured(), unchanged).(map[string]any)
 	if !ok {
 		return nil, errors.New("the object has no content")
 	}

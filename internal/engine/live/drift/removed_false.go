@@ -74,16 +74,20 @@ func (r removedFalse) restore(content map[string]any) {
 	value := any(false)
 	for {
 		last := strings.LastIndex(pointer, "/")
-		if _, exists := jsonvalue.ValueAt(content, pointer[:last]); exists || last == 0 {
+		_, exists := jsonvalue.ValueAt(content, pointer[:last])
+		if exists || last == 0 {
 			jsonvalue.PutValueAt(content, pointer, value)
 			return
 		}
-		pointer, value = pointer[:last], map[string]any{jsonvalue.Unescape(pointer[last+1:]): value}
+		value = map[string]any{jsonvalue.Unescape(pointer[last+1:]): value}
+		pointer = pointer[:last]
 	}
 }
 
 // keepsFalse reports whether controllers keep a false at a path, and returns [removedFalse.within].
-func (p *Projection) keepsFalse(live *unstructured.Unstructured, at jsonvalue.Path) (within jsonvalue.Path, keeps bool) {
+func (p *Projection) keepsFalse(
+	live *unstructured.Unstructured, at jsonvalue.Path,
+) (within jsonvalue.Path, keeps bool) {
 	known := operators.EmptyMapsOf(live.GroupVersionKind().GroupKind())
 	matches := func(pattern string) bool { return overlap(strings.Split(pattern, "/")[1:], at) }
 	switch {
@@ -100,7 +104,9 @@ const untypedPrefix = "__untyped_"
 
 // untypedAbove returns the outermost field above a path that preserves unknown fields. Without a published
 // schema, that is the whole object. It finds none if the schema declares the path, also beside unknown fields.
-func (p *Projection) untypedAbove(live *unstructured.Unstructured, at jsonvalue.Path) (_ jsonvalue.Path, found bool) {
+func (p *Projection) untypedAbove(
+	live *unstructured.Unstructured, at jsonvalue.Path,
+) (_ jsonvalue.Path, found bool) {
 	empty := &unstructured.Unstructured{}
 	empty.SetGroupVersionKind(live.GroupVersionKind())
 	root, err := p.published.ObjectToTyped(empty)
@@ -131,18 +137,22 @@ func (p *Projection) untypedAbove(live *unstructured.Unstructured, at jsonvalue.
 
 // isRewritten reports whether a controller has set a value within a field since an earlier state, which can be nil.
 // That shows that it decodes the field, and may drop a false after all. An annotation or a status does not show it.
-func isRewritten(s *session.Access, earlier map[string]any, live *unstructured.Unstructured, within jsonvalue.Path) bool {
+func isRewritten(
+	s *session.Access, earlier map[string]any, live *unstructured.Unstructured, within jsonvalue.Path,
+) bool {
+	isChangedWithin := func(path fieldpath.Path) bool {
+		was, _ := fields.At(earlier, path)
+		is, _ := fields.At(live.Object, path)
+		return !cluster.IsBookkeeping(path) && overlap(patternOf(path), within) && !reflect.DeepEqual(was, is)
+	}
 	entries := live.GetManagedFields()
 	return slices.ContainsFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
-		if entry.Subresource != "" || s.Managers().Among(entries, entry) != fieldmanager.Other || fieldmanager.IsArgoCDServer(entry) {
+		isController := entry.Subresource == "" && s.Managers().Among(entries, entry) == fieldmanager.Other
+		if !isController || fieldmanager.IsArgoCDServer(entry) {
 			return false
 		}
 		owned, err := cluster.FieldsOf(entry)
-		return err == nil && !fields.Filter(owned.Leaves(), func(path fieldpath.Path) bool {
-			was, _ := fields.At(earlier, path)
-			is, _ := fields.At(live.Object, path)
-			return !cluster.IsBookkeeping(path) && overlap(patternOf(path), within) && !reflect.DeepEqual(was, is)
-		}).Empty()
+		return err == nil && !fields.Filter(owned.Leaves(), isChangedWithin).Empty()
 	})
 }
 

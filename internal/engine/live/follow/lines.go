@@ -34,12 +34,13 @@ func (n *Narrator) Lines(s *Snapshot) []string {
 					say(string(pod.live.UID), fmt.Sprintf("%s: pod %s: %s", o.Key, pod.Name, pod.State), first && pod.Done)
 				}
 			}
-			say(o.Key, o.Key+": "+o.Status(), o.Scheduled || first && o.Done)
+			say(o.Key, o.Key+": "+o.Status(), o.Scheduled || (first && o.Done))
 		}
 		done := group.Done()
 		// Several groups of hooks have the same title.
-		say(group.Title+group.Objects[0].Key, fmt.Sprintf("%s: %d of %d done", group.Heading(), done, len(group.Objects)),
-			!begun || first && done == len(group.Objects))
+		doneFromStart := first && done == len(group.Objects)
+		subject := group.Title + group.Objects[0].Key
+		say(subject, fmt.Sprintf("%s: %d of %d done", group.Heading(), done, len(group.Objects)), !begun || doneFromStart)
 	}
 	if s.Result.IsFinal() {
 		say("", s.Headline(), false)

@@ -89,21 +89,26 @@ func (m *mirrors) live(ctx context.Context, rec *record.Record, version string) 
 }
 
 // served returns the objects whose types the cluster serves, and whether there are others.
-func (m *mirrors) served(ctx context.Context, rec *record.Record) (live observe.LiveObjects, unserved bool, err error) {
+func (m *mirrors) served(
+	ctx context.Context, rec *record.Record,
+) (live observe.LiveObjects, unserved bool, err error) {
 	items := slices.Clone(rec.Inventory)
 	for _, needed := range rec.Needed {
 		items = append(items, *needed.Item())
 		items[len(items)-1].OwnedByOthers = true
 	}
-	live, read := observe.LiveObjects{}, map[cluster.Selection]bool{}
+	live = observe.LiveObjects{}
+	read := map[cluster.Selection]bool{}
 	for _, item := range items {
-		served, err := m.access.ProviderCluster().Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
+		gvk := schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind)
+		served, err := m.access.ProviderCluster().Catalog.AnyTypeFor(ctx, gvk)
 		if err != nil {
 			unserved = true
 			continue
 		}
 		for _, selected := range m.selections(served, item, rec) {
-			if read[selected] || selected.Name != "" && live[item.ID] != nil {
+			needlessByName := selected.Name != "" && live[item.ID] != nil
+			if read[selected] || needlessByName {
 				continue
 			}
 			read[selected] = true
@@ -133,7 +138,8 @@ func (m *mirrors) selections(served object.Type, item record.Item, rec *record.R
 	for _, labels := range m.access.OwnerLabels().Selectors(rec.Owner()) {
 		all = append(all, cluster.Selection{Type: served, Namespace: namespace, Labels: labels})
 	}
-	if observe.MayBeOverwritten(&item) && rec.Phase != record.Deleting && item.Phase != record.ItemDeleting {
+	isBeingDeleted := rec.Phase == record.Deleting || item.Phase == record.ItemDeleting
+	if observe.MayBeOverwritten(&item) && !isBeingDeleted {
 		all = append(all, byName)
 	}
 	return all

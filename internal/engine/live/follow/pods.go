@@ -43,7 +43,8 @@ func stateOf(pod *corev1.Pod) string {
 		}
 	}
 	for _, condition := range pod.Status.Conditions {
-		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse && condition.Reason != "" {
+		isUnscheduled := condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse
+		if isUnscheduled && condition.Reason != "" {
 			return condition.Reason
 		}
 	}

@@ -25,10 +25,13 @@ func Load(ctx context.Context, s *session.Access, id component.Identity) (*recor
 		return rec, nil
 	}
 	advice := "Check the name, the namespace and the cluster."
-	if headers, _ := record.Headers(ctx, s.ProviderCluster(), id.Namespace); len(headers) > 0 { // only a hint
+	headers, _ := record.Headers(ctx, s.ProviderCluster(), id.Namespace)
+	if len(headers) > 0 {
 		advice = "The namespace has these components: " + record.Names(headers) + "."
 	}
-	return nil, AbsentError{fault.ComponentErrorf("The component does not exist", "Component %s has no record in the cluster. %s", id, advice)}
+	return nil, AbsentError{
+		fault.ComponentErrorf("The component does not exist", "Component %s has no record in the cluster. %s", id, advice),
+	}
 }
 
 // NotRecorded returns the error about "tests" or "values" that the format of a record does not have.
@@ -51,7 +54,11 @@ func AccessFor(s *session.Access, rec *record.Record) *session.Access {
 	return s.With(func(options *session.Options) {
 		settings := rec.Settings
 		options.AnnotationPrefix = cmp.Or(settings.AnnotationPrefix, options.AnnotationPrefix)
-		options.Readiness = component.Readiness{ReadyWhen: settings.ReadyWhen, FailedWhen: settings.FailedWhen, KstatusOnly: settings.KstatusOnly}
+		options.Readiness = component.Readiness{
+			ReadyWhen:   settings.ReadyWhen,
+			FailedWhen:  settings.FailedWhen,
+			KstatusOnly: settings.KstatusOnly,
+		}
 		if options.Logs == session.LogsIfMaskable && rec.SecretInputs {
 			options.Logs = session.LogsHidden
 		}
@@ -113,7 +120,8 @@ func (s *Snapshot) Err(ctx context.Context, waited time.Duration) error {
 	case Ready:
 		return nil
 	case Deleted:
-		return fault.ComponentErrorf("The component does not exist", "Component %s was deleted during the wait.", s.Record.Identity(s.access))
+		return fault.ComponentErrorf("The component does not exist",
+			"Component %s was deleted during the wait.", s.Record.Identity(s.access))
 	}
 	var lines []string
 	if s.Cause != "" {
@@ -129,5 +137,10 @@ func (s *Snapshot) Err(ctx context.Context, waited time.Duration) error {
 		}
 	}
 	lines = slices.Concat(lines, s.RejectionLines(), []string{""}, s.Diagnosis(ctx))
-	return &fault.NotReadyError{Component: s.Record.Identity(s.access).String(), Waited: waited, Failed: s.Result == Failed, Lines: lines}
+	return &fault.NotReadyError{
+		Component: s.Record.Identity(s.access).String(),
+		Waited:    waited,
+		Failed:    s.Result == Failed,
+		Lines:     lines,
+	}
 }

@@ -16,7 +16,8 @@ const StateRejected = "Rejected"
 
 // Rejections returns what the API server has said about the objects of the last apply, by their keys.
 func (s *Snapshot) Rejections() map[string]string {
-	if s.Result == Deleted || s.Record.Phase != record.Error && s.Record.Phase != record.Ready {
+	hasEnded := s.Record.Phase == record.Error || s.Record.Phase == record.Ready
+	if s.Result == Deleted || !hasEnded {
 		return nil
 	}
 	keys := map[string]string{}

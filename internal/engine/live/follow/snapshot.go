@@ -120,7 +120,9 @@ const (
 )
 
 // groupsOf sorts the objects of a report by the time at which an apply handles them.
-func groupsOf(rec *record.Record, about *health.Report, ownerLabels component.OwnerLabels, family *diagnosis.Descendants) []Group {
+func groupsOf(
+	rec *record.Record, about *health.Report, ownerLabels component.OwnerLabels, family *diagnosis.Descendants,
+) []Group {
 	objects := make([]Object, len(about.Objects))
 	for i, reported := range about.Objects {
 		objects[i] = objectOf(rec, reported, ownerLabels, family)
@@ -132,13 +134,17 @@ func groupsOf(rec *record.Record, about *health.Report, ownerLabels component.Ow
 	var last position
 	for i, o := range objects {
 		at := positionOf(rec, o)
-		if i == 0 || at.title != last.title || at.title == "" && at.order != last.order {
-			if at.title == "" {
-				waves, orders[len(groups)] = waves.With(at.order), at.order
+		isWave := at.title == ""
+		beginsGroup := i == 0 || at.title != last.title || (isWave && at.order != last.order)
+		if beginsGroup {
+			if isWave {
+				waves = waves.With(at.order)
+				orders[len(groups)] = at.order
 			}
 			groups = append(groups, Group{Title: at.title})
 		}
-		groups[len(groups)-1].Objects, last = append(groups[len(groups)-1].Objects, o), at
+		groups[len(groups)-1].Objects = append(groups[len(groups)-1].Objects, o)
+		last = at
 	}
 	for at, order := range orders {
 		groups[at].Title = fmt.Sprintf("wave %d of %d", waves.Number(order), len(waves))
@@ -154,7 +160,11 @@ type position struct {
 
 func (p position) compare(other position) int {
 	// Hooks run before the wave of their order.
-	return cmp.Or(cmp.Compare(p.stage, other.stage), cmp.Compare(p.order, other.order), cmp.Compare(other.title, p.title))
+	return cmp.Or(
+		cmp.Compare(p.stage, other.stage),
+		cmp.Compare(p.order, other.order),
+		cmp.Compare(other.title, p.title),
+	)
 }
 
 func positionOf(rec *record.Record, o Object) position {
@@ -173,7 +183,9 @@ func isToBeDeleted(rec *record.Record, item *record.Item) bool {
 	return rec.Phase == record.Deleting || item.Phase == record.DeletionScheduled || item.Phase == record.ItemDeleting
 }
 
-func objectOf(rec *record.Record, reported health.ObjectReport, ownerLabels component.OwnerLabels, family *diagnosis.Descendants) Object {
+func objectOf(
+	rec *record.Record, reported health.ObjectReport, ownerLabels component.OwnerLabels, family *diagnosis.Descendants,
+) Object {
 	o := Object{ObjectReport: reported}
 	item := reported.Item
 	switch {
@@ -237,11 +249,13 @@ const rolledBack = "The apply has failed, and was rolled back."
 
 // judge sets the result. first is the record at the beginning of a watch.
 func (s *Snapshot) judge(first *record.Record, held lease) {
-	rec, objects := s.Record, s.Objects()
+	rec := s.Record
+	objects := s.Objects()
 	unfinished := rec.Phase != record.Ready && rec.Phase != record.Error && rec.Reason != record.StatusSuspended
 	switch {
 	case unfinished && held == leaseExpired:
-		s.Result, s.Cause = Failed, "The run"+record.HeldBy(rec)+" has stopped without a result."
+		s.Result = Failed
+		s.Cause = "The run" + record.HeldBy(rec) + " has stopped without a result."
 	case unfinished && (held != leaseAbsent || rec.Phase == record.Processing):
 		// An apply needs no permission for Leases.
 		s.Result = Running

@@ -27,7 +27,9 @@ const settle = 100 * time.Millisecond
 
 // Watch follows a component until the result is final, or until a timeout if that is not zero. It
 // returns the last snapshot. While nothing changes, it only checks now and then that its watches work.
-func Watch(ctx context.Context, s *session.Access, rec *record.Record, timeout time.Duration, observer Observer) (*Snapshot, error) {
+func Watch(
+	ctx context.Context, s *session.Access, rec *record.Record, timeout time.Duration, observer Observer,
+) (*Snapshot, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	s = AccessFor(s, rec)
@@ -60,10 +62,12 @@ func Watch(ctx context.Context, s *session.Access, rec *record.Record, timeout t
 		case <-over:
 			return w.confirm(ctx, true)
 		case <-look:
-			if last, err := w.look(ctx); err != nil || last != nil {
+			last, err := w.look(ctx)
+			if err != nil || last != nil {
 				return last, err
 			}
-			look, settled = nil, time.After(settle)
+			look = nil
+			settled = time.After(settle)
 		}
 	}
 }
@@ -90,7 +94,8 @@ type watcher struct {
 
 // look reports the current state. It returns a snapshot if that is final.
 func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
-	s, id := w.access, w.record.Identity(w.access)
+	s := w.access
+	id := w.record.Identity(w.access)
 	version, err := w.mirrors.version(ctx, record.SecretType, id.Namespace, record.SecretName(id.Name))
 	if err != nil {
 		return nil, s.ConnectionError(fmt.Errorf("watching the record of component %s: %w", id, err))
@@ -116,7 +121,12 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	now := &Snapshot{access: s, Record: w.record, Report: about, Groups: groupsOf(w.record, about, s.OwnerLabels(), family)}
+	now := &Snapshot{
+		access: s,
+		Record: w.record,
+		Report: about,
+		Groups: groupsOf(w.record, about, s.OwnerLabels(), family),
+	}
 	now.judge(w.first, w.lease(ctx))
 	w.noteTroubled(now)
 	if w.observer.Logged != nil && !s.HidesLogs() {
@@ -143,7 +153,8 @@ func (w *watcher) load(ctx context.Context) (bool, error) {
 		rec, err = store.Load(ctx)
 	}
 	if rec != nil {
-		w.record, w.access = rec, AccessFor(w.access, rec)
+		w.record = rec
+		w.access = AccessFor(w.access, rec)
 		w.mirrors.access = w.access
 	}
 	return rec != nil, w.access.ConnectionError(err)
@@ -153,8 +164,10 @@ func (w *watcher) lease(ctx context.Context) lease {
 	renewal, err := w.mirrors.version(ctx, cluster.LeaseType, w.record.Namespace, record.SecretName(w.record.Name))
 	if renewal != w.renewal {
 		// The holder may have died long before the watch began.
-		w.expired = w.expires == nil && readLease(ctx, w.access, w.record) == leaseExpired
-		w.renewal, w.expires = renewal, time.After(w.access.Leases.Duration)
+		isFirstSight := w.expires == nil
+		w.expired = isFirstSight && readLease(ctx, w.access, w.record) == leaseExpired
+		w.renewal = renewal
+		w.expires = time.After(w.access.Leases.Duration)
 	}
 	switch {
 	case err != nil:
@@ -169,9 +182,12 @@ func (w *watcher) lease(ctx context.Context) lease {
 
 // expire marks the Lease as expired, unless a read finds a renewal that the watch has not reported.
 func (w *watcher) expire(ctx context.Context) {
-	live, err := w.access.ProviderCluster().Get(ctx, cluster.LeaseType, w.record.Namespace, record.SecretName(w.record.Name))
-	if err == nil && live.GetResourceVersion() != w.renewal && live.GetResourceVersion() != w.reread {
-		w.reread, w.expires = live.GetResourceVersion(), time.After(w.access.Leases.Duration)
+	name := record.SecretName(w.record.Name)
+	live, err := w.access.ProviderCluster().Get(ctx, cluster.LeaseType, w.record.Namespace, name)
+	renewed := err == nil && live.GetResourceVersion() != w.renewal && live.GetResourceVersion() != w.reread
+	if renewed {
+		w.reread = live.GetResourceVersion()
+		w.expires = time.After(w.access.Leases.Duration)
 		return
 	}
 	w.expired = true
@@ -199,7 +215,7 @@ func (w *watcher) confirmed(ctx context.Context) (*Snapshot, error) {
 // confirm returns the confirmed state if it is final, or if the time is over.
 func (w *watcher) confirm(ctx context.Context, over bool) (*Snapshot, error) {
 	last, err := w.confirmed(ctx)
-	if err != nil || !over && !last.Result.IsFinal() {
+	if err != nil || (!over && !last.Result.IsFinal()) {
 		return nil, err
 	}
 	if !last.Result.IsFinal() {

@@ -20,7 +20,8 @@ func trackingApplication(live *unstructured.Unstructured) string {
 	application := match[1]
 	kind := match[2]
 	name := match[3]
-	if kind != "" && (kind != live.GetKind() || name != live.GetName()) {
+	namesOtherObject := kind != "" && (kind != live.GetKind() || name != live.GetName())
+	if namesOtherObject {
 		return "" // An operator has copied the annotation to a child, which Argo CD ignores.
 	}
 	return strings.Replace(application, "_", "/", 1)

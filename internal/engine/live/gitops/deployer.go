@@ -38,7 +38,11 @@ type Deployer struct {
 func DeployersOf(live *unstructured.Unstructured) []Deployer {
 	namespace, name := path.Split(trackingApplication(live))
 	labels := live.GetLabels()
-	deployers := []Deployer{HelmReleaseIn(labels), ofFlux(kustomizationKind, labels), {applicationKind, strings.TrimSuffix(namespace, "/"), name}}
+	deployers := []Deployer{
+		HelmReleaseIn(labels),
+		ofFlux(kustomizationKind, labels),
+		{applicationKind, strings.TrimSuffix(namespace, "/"), name},
+	}
 	return slices.DeleteFunc(deployers, func(d Deployer) bool { return d.name == "" })
 }
 
@@ -57,7 +61,8 @@ func ofFlux(kind schema.GroupVersionKind, labels map[string]string) Deployer {
 func NamesDeployer(field string) bool {
 	prefix, name, _ := strings.Cut(strings.TrimPrefix(field, ".metadata.labels."), "/")
 	isOfFlux := prefix == helmReleaseKind.Group || prefix == kustomizationKind.Group
-	return isOfFlux && (name == "name" || name == "namespace") || field == ".metadata.annotations."+trackingAnnotation
+	isFluxLabel := isOfFlux && (name == "name" || name == "namespace")
+	return isFluxLabel || field == ".metadata.annotations."+trackingAnnotation
 }
 
 // IsApplication reports whether the deployer is one of Argo CD.
@@ -84,9 +89,12 @@ func (d Deployer) Exists(ctx context.Context, c *cluster.Cluster) bool {
 		return false
 	}
 	found, err := c.Get(ctx, served, cmp.Or(d.namespace, "argocd"), d.name)
-	if exists := err == nil && found != nil; exists || d.namespace != "" {
+	exists := err == nil && found != nil
+	if exists || d.namespace != "" {
 		return exists
 	}
 	all, _ := c.ListMetadata(ctx, served, "", "") // Argo CD can run in any namespace.
-	return slices.ContainsFunc(all, func(application metav1.PartialObjectMetadata) bool { return application.Name == d.name })
+	return slices.ContainsFunc(all, func(application metav1.PartialObjectMetadata) bool {
+		return application.Name == d.name
+	})
 }

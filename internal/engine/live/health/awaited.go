@@ -14,9 +14,13 @@ const PhaseAwaited = "WaitedFor"
 
 // reportOnAwaited returns the state of an object with the reconcile policy never. It only counts while it
 // is not ready, and not for a stopped component, which does not wait for it either.
-func (r *reporter) reportOnAwaited(ctx context.Context, rec *record.Record, awaited record.Unmanaged) (ObjectReport, error) {
-	about, item := ObjectReport{Key: awaited.Key, Phase: PhaseAwaited}, awaited.Item()
-	if rec.Phase == record.Ready || rec.Installed && rec.Reason == record.StatusSuspended {
+func (r *reporter) reportOnAwaited(
+	ctx context.Context, rec *record.Record, awaited record.Unmanaged,
+) (ObjectReport, error) {
+	about := ObjectReport{Key: awaited.Key, Phase: PhaseAwaited}
+	item := awaited.Item()
+	suspendedAfterInstall := rec.Installed && rec.Reason == record.StatusSuspended
+	if rec.Phase == record.Ready || suspendedAfterInstall {
 		item.Phase = record.ItemReady
 	}
 	live, err := r.get(ctx, item)
@@ -29,14 +33,17 @@ func (r *reporter) reportOnAwaited(ctx context.Context, rec *record.Record, awai
 	case err != nil:
 		return about, err
 	case live == nil:
-		about.State, about.Message, about.Health = stateMissing, "it does not exist", OfUnready(rec, item, nil, "")
+		about.State = stateMissing
+		about.Message = "it does not exist"
+		about.Health = OfUnready(rec, item, nil, "")
 	default:
 		// Invalid hints were refused before the apply.
 		hints, _ := status.ParseHints(awaited.StatusHint)
 		hints.ReadyWhen = awaited.ReadyWhen
 		hints.FailedWhen = awaited.FailedWhen
 		result := r.access.Readiness(live, hints)
-		about.State, about.Message = string(result.State), r.access.Clean(result.Message)
+		about.State = string(result.State)
+		about.Message = r.access.Clean(result.Message)
 		about.Health = r.healthOf(ctx, rec, item, live, result.State)
 	}
 	if about.Health.Good() || rec.Reason == component.StatusStopped {

@@ -59,7 +59,8 @@ func ofLost(item *record.Item, live *unstructured.Unstructured, state status.Sta
 	wanted := int64(1)
 	available := int64(0)
 	if live != nil && hasPods {
-		wanted, available = wantedPods(live), availablePods(live)
+		wanted = wantedPods(live)
+		available = availablePods(live)
 	}
 	switch {
 	case hasPods && wanted > 0 && available == 0:
@@ -75,7 +76,7 @@ func ofLost(item *record.Item, live *unstructured.Unstructured, state status.Sta
 
 // runsPods reports whether objects of a kind are to have a number of pods all the time.
 func runsPods(kind schema.GroupKind) bool {
-	return kind == object.PodKind || kind.Group == "apps" && kind.Kind != "ControllerRevision"
+	return kind == object.PodKind || (kind.Group == "apps" && kind.Kind != "ControllerRevision")
 }
 
 // wantedPods returns how many pods an object is to have.

@@ -78,7 +78,9 @@ func Read(ctx context.Context, s *session.Access, id component.Identity, grace t
 }
 
 // ReadLive reads the live objects of a record.
-func ReadLive(ctx context.Context, s *session.Access, rec *record.Record, owner component.Owner) (observe.LiveObjects, error) {
+func ReadLive(
+	ctx context.Context, s *session.Access, rec *record.Record, owner component.Owner,
+) (observe.LiveObjects, error) {
 	live, err := observe.ListOwned(ctx, s, owner, record.Applied(rec.Inventory))
 	if err != nil {
 		return nil, s.ConnectionError(err)
@@ -89,10 +91,13 @@ func ReadLive(ctx context.Context, s *session.Access, rec *record.Record, owner 
 // OfLive returns the report about objects that were read already. family contains their pods; nil to
 // read those that matter. The access must know the secrets of the objects; see [Masks].
 func OfLive(
-	ctx context.Context, s *session.Access, rec *record.Record, live observe.LiveObjects, family *diagnosis.Descendants,
+	ctx context.Context, s *session.Access, rec *record.Record, live observe.LiveObjects,
+	family *diagnosis.Descendants,
 ) (*Report, error) {
 	reporter := newReporter(s, live, 0)
-	reporter.pods[""], reporter.wide, reporter.noted = family, family != nil, true
+	reporter.pods[""] = family
+	reporter.wide = family != nil
+	reporter.noted = true
 	return reporter.report(ctx, rec, rec.Owner())
 }
 
@@ -108,7 +113,9 @@ func ReadAll(ctx context.Context, s *session.Access, namespace string, grace tim
 
 // OfRecords returns a report for each record. The number of requests does not depend on the number of
 // components, except for one for each object of others that they use.
-func OfRecords(ctx context.Context, s *session.Access, records []*record.Record, grace time.Duration) ([]*Report, error) {
+func OfRecords(
+	ctx context.Context, s *session.Access, records []*record.Record, grace time.Duration,
+) ([]*Report, error) {
 	live, err := observe.ListOfAll(ctx, s, records)
 	if err != nil {
 		return nil, s.ConnectionError(err)
@@ -117,7 +124,9 @@ func OfRecords(ctx context.Context, s *session.Access, records []*record.Record,
 	var items []record.Item
 	namespaces := map[string]bool{}
 	for _, rec := range records {
-		all.HasFormerLabels, items, namespaces[rec.Namespace] = all.HasFormerLabels || rec.HasFormerLabels, append(items, rec.Inventory...), true
+		all.HasFormerLabels = all.HasFormerLabels || rec.HasFormerLabels
+		items = append(items, rec.Inventory...)
+		namespaces[rec.Namespace] = true
 	}
 	if err := readUnrecorded(ctx, s, live, items, all); err != nil {
 		return nil, err
@@ -161,7 +170,13 @@ type reporter struct {
 }
 
 func newReporter(s *session.Access, live observe.LiveObjects, grace time.Duration) *reporter {
-	return &reporter{access: s, live: live, grace: grace, pods: map[string]*diagnosis.Descendants{}, others: observe.LiveObjects{}}
+	return &reporter{
+		access: s,
+		live:   live,
+		grace:  grace,
+		pods:   map[string]*diagnosis.Descendants{},
+		others: observe.LiveObjects{},
+	}
 }
 
 // report returns the state of one component.
@@ -231,7 +246,9 @@ func (r *Report) judge(recorded Word) {
 }
 
 // reportOn returns the state of one object.
-func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *record.Item, owner component.Owner) (ObjectReport, error) {
+func (r *reporter) reportOn(
+	ctx context.Context, rec *record.Record, item *record.Item, owner component.Owner,
+) (ObjectReport, error) {
 	about := ObjectReport{Key: item.Key, Phase: string(item.Phase), Item: item}
 	live, err := r.find(ctx, item, owner)
 	about.Live = live
@@ -264,7 +281,8 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 	}
 	result := r.access.Readiness(live, policies.StatusHints)
 	// Terraform stores the message in its state.
-	about.State, about.Message = string(result.State), r.access.Clean(result.Message)
+	about.State = string(result.State)
+	about.Message = r.access.Clean(result.Message)
 	if !leftover || result.State == status.Ready {
 		about.Health = r.healthOf(ctx, rec, item, live, result.State)
 	}
@@ -272,16 +290,20 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 }
 
 // find returns the live object of an item; nil if it does not exist, or belongs to others by now.
-func (r *reporter) find(ctx context.Context, item *record.Item, owner component.Owner) (*unstructured.Unstructured, error) {
+func (r *reporter) find(
+	ctx context.Context, item *record.Item, owner component.Owner,
+) (*unstructured.Unstructured, error) {
 	live := r.live[item.ID]
 	if item.OwnedByOthers && live == nil && item.Planned != "" {
 		// The object has the label of another owner, or none.
 		return r.get(ctx, item)
 	}
-	if live == nil || item.OwnedByOthers || item.Adopted && item.Planned == "" {
+	awaitsAdoption := item.Adopted && item.Planned == ""
+	if live == nil || item.OwnedByOthers || awaitsAdoption {
 		return live, nil
 	}
-	if ours, err := record.Owns(ctx, r.access, owner, item, live); !ours {
+	ours, err := record.Owns(ctx, r.access, owner, item, live)
+	if !ours {
 		return nil, err
 	}
 	return live, nil
@@ -306,15 +328,17 @@ func (r *reporter) healthOf(
 	if state == status.Ready {
 		return OfReady(live)
 	}
-	if state == status.InProgress && IsScaling(item, live, func() []*corev1.Pod { return r.family(ctx, live).PodsOf(live.GetUID()) },
-		r.access.Now()) {
+	pods := func() []*corev1.Pod { return r.family(ctx, live).PodsOf(live.GetUID()) }
+	if state == status.InProgress && IsScaling(item, live, pods, r.access.Now()) {
 		return Scaling
 	}
 	word := OfUnready(rec, item, live, state)
-	if r.grace == 0 || word != Down && word != Degraded {
+	lostReadiness := word == Down || word == Degraded
+	if r.grace == 0 || !lostReadiness {
 		return word
 	}
-	if since := r.unreadySince(ctx, live); !since.IsZero() && r.access.Now().Sub(since) < r.grace {
+	since := r.unreadySince(ctx, live)
+	if !since.IsZero() && r.access.Now().Sub(since) < r.grace {
 		return OfReady(live)
 	}
 	return word

@@ -18,15 +18,18 @@ const startTime = 5 * time.Minute
 // IsScaling reports whether a workload that was ready is only unready because others have changed its
 // number of replicas. pods returns its pods, and is only called if they matter.
 func IsScaling(item *record.Item, live *unstructured.Unstructured, pods func() []*corev1.Pod, now time.Time) bool {
-	if kind := item.ID.GroupKind(); item.Phase != record.ItemReady || kind.Group != "apps" || kind.Kind != "Deployment" &&
-		kind.Kind != "StatefulSet" {
+	kind := item.ID.GroupKind()
+	isScalable := kind.Group == "apps" && (kind.Kind == "Deployment" || kind.Kind == "StatefulSet")
+	if item.Phase != record.ItemReady || !isScalable {
 		return false
 	}
 	wanted := wantedPods(live)
 	available := availablePods(live)
 	existing := number(live, "status", "replicas")
 	switch {
-	case hasAppliedReplicas(item, wanted), number(live, "status", "updatedReplicas") != existing, live.GetDeletionTimestamp() != nil:
+	case hasAppliedReplicas(item, wanted),
+		number(live, "status", "updatedReplicas") != existing,
+		live.GetDeletionTimestamp() != nil:
 		return false
 	case available >= wanted:
 		return existing > wanted
@@ -56,10 +59,11 @@ func hasAppliedReplicas(item *record.Item, replicas int64) bool {
 
 // isStarting reports whether a pod is new, and nothing has gone wrong with it.
 func isStarting(pod *corev1.Pod, now time.Time) bool {
-	failed := slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses),
-		func(c corev1.ContainerStatus) bool {
-			waiting := c.State.Waiting
-			return c.RestartCount > 0 || waiting != nil && waiting.Reason != "ContainerCreating" && waiting.Reason != "PodInitializing"
-		})
+	hasFailed := func(c corev1.ContainerStatus) bool {
+		waiting := c.State.Waiting
+		cannotStart := waiting != nil && waiting.Reason != "ContainerCreating" && waiting.Reason != "PodInitializing"
+		return c.RestartCount > 0 || cannotStart
+	}
+	failed := slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), hasFailed)
 	return !failed && pod.Status.Phase != corev1.PodFailed && now.Sub(pod.CreationTimestamp.Time) < startTime
 }

@@ -122,12 +122,14 @@ func publicWords(rec *record.Record) []string {
 // isPublic reports whether plans show a text anyway, as the value of a field.
 func isPublic(rec *record.Record, text string) bool {
 	quoted, err := object.EncodeCanonical(text)
-	return err == nil && slices.ContainsFunc(rec.Inventory, func(item record.Item) bool { return strings.Contains(item.Planned, ":"+quoted) })
+	hasAsValue := func(item record.Item) bool { return strings.Contains(item.Planned, ":"+quoted) }
+	return err == nil && slices.ContainsFunc(rec.Inventory, hasAsValue)
 }
 
 // isInName reports whether a generated value is a part of the name of an object.
 func isInName(rec *record.Record, value any) bool {
 	text := strings.ToLower(object.LeafText(value))
-	return slices.ContainsFunc(rec.Inventory, func(item record.Item) bool { return strings.Contains(item.ID.Name, text) }) ||
-		slices.ContainsFunc(rec.Tests, func(test record.Hook) bool { return strings.Contains(test.Key, text) })
+	namesItem := func(item record.Item) bool { return strings.Contains(item.ID.Name, text) }
+	namesTest := func(test record.Hook) bool { return strings.Contains(test.Key, text) }
+	return slices.ContainsFunc(rec.Inventory, namesItem) || slices.ContainsFunc(rec.Tests, namesTest)
 }

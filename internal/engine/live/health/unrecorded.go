@@ -14,7 +14,9 @@ import (
 
 // readUnrecorded reads the objects that the record does not show as applied. They may exist nevertheless,
 // because an apply only writes the record after each wave. The permission to read them may not exist yet.
-func readUnrecorded(ctx context.Context, s *session.Access, all observe.LiveObjects, inventory []record.Item, owner component.Owner) error {
+func readUnrecorded(
+	ctx context.Context, s *session.Access, all observe.LiveObjects, inventory []record.Item, owner component.Owner,
+) error {
 	items := slices.DeleteFunc(slices.Clone(inventory), func(item record.Item) bool { return item.Planned != "" })
 	found, _, err := observe.ListAvailable(ctx, s, owner, items, observe.LeaveOut)
 	if err != nil {
@@ -22,7 +24,8 @@ func readUnrecorded(ctx context.Context, s *session.Access, all observe.LiveObje
 	}
 	maps.Copy(all, found)
 	for i, item := range items {
-		if all[item.ID] != nil || !item.Adopted && !item.OwnedByOthers {
+		existedBefore := item.Adopted || item.OwnedByOthers
+		if all[item.ID] != nil || !existedBefore {
 			continue
 		}
 		// It existed before the apply, and may not have the label of the component.

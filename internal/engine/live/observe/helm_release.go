@@ -22,14 +22,17 @@ func AddHelmObjects(ctx context.Context, s *session.Access, rec *record.Record, 
 	if !record.TakingOver(rec) {
 		return nil
 	}
-	unmarked := slices.DeleteFunc(slices.Clone(rec.Inventory), func(item record.Item) bool { return live[item.ID] != nil })
-	found, err := parallel.Map(ctx, s.Options.Workers, unmarked, func(ctx context.Context, item record.Item) (*unstructured.Unstructured, error) {
+	unmarked := slices.DeleteFunc(slices.Clone(rec.Inventory), func(item record.Item) bool {
+		return live[item.ID] != nil
+	})
+	get := func(ctx context.Context, item record.Item) (*unstructured.Unstructured, error) {
 		live, err := GetItem(ctx, s, &item)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
 			return live, nil
 		}
 		return live, err
-	})
+	}
+	found, err := parallel.Map(ctx, s.Options.Workers, unmarked, get)
 	if err != nil {
 		return err
 	}
@@ -45,7 +48,11 @@ func AddHelmObjects(ctx context.Context, s *session.Access, rec *record.Record, 
 // over, and to nobody else. Helm does not annotate hooks and the objects of crds/; for these the
 // inventory decides.
 func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
-	if live == nil || !record.TakingOver(rec) || s.OwnerLabels().OwnerOf(live).Hash != "" || rec.Find(object.IDOf(live)) == nil {
+	if live == nil || !record.TakingOver(rec) {
+		return false
+	}
+	hasOwnerLabel := s.OwnerLabels().OwnerOf(live).Hash != ""
+	if hasOwnerLabel || rec.Find(object.IDOf(live)) == nil {
 		return false
 	}
 	of := release.Of(live.GetAnnotations())
@@ -56,7 +63,11 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 // That happens to the objects that leave the chart, and they return if the user goes back to the former chart.
 // live and rec may be nil.
 func WasOnlyLabelled(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
-	if live == nil || rec == nil || live.GetAnnotations()[release.NameAnnotation] != rec.Name || s.OwnerLabels().OwnerOf(live).ID != rec.OwnerID {
+	if live == nil || rec == nil {
+		return false
+	}
+	namesRelease := live.GetAnnotations()[release.NameAnnotation] == rec.Name
+	if !namesRelease || s.OwnerLabels().OwnerOf(live).ID != rec.OwnerID {
 		return false
 	}
 	item := rec.Find(object.IDOf(live))

@@ -22,7 +22,9 @@ import (
 // FindLabelled finds the objects of an owner by their label, among all types that the user may
 // list. Without permission for all namespaces, it searches that of the owner, and partial is true. It fails if
 // another type cannot be read, because the component would forget its objects.
-func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner) (items []record.Item, partial bool, _ error) {
+func FindLabelled(
+	ctx context.Context, s *session.Access, owner component.Owner,
+) (items []record.Item, partial bool, _ error) {
 	_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.ParseID()
 	types, err := s.ProviderCluster().Catalog.DeletableTypes(ctx, cluster.AllGroups)
 	if err != nil {
@@ -89,7 +91,8 @@ func itemOfLive(s *session.Access, served object.Type, found metav1.PartialObjec
 	annotated := &unstructured.Unstructured{Object: map[string]any{}}
 	annotated.SetAnnotations(found.Annotations)
 	// Invalid annotations were refused before the object was applied.
-	policies, _ := component.PoliciesOf(annotated, s.Options.AnnotationPrefix, component.Defaults{Delete: component.DeleteDelete})
+	defaults := component.Defaults{Delete: component.DeleteDelete}
+	policies, _ := component.PoliciesOf(annotated, s.Options.AnnotationPrefix, defaults)
 	item := record.Item{
 		Key: id.String(),
 		ID:  id,

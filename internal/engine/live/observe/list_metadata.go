@@ -14,21 +14,25 @@ import (
 
 // ListForRemoval is [ListOwned] for removals. If all their CRDs stay in the cluster, like those of a chart's crds/
 // folder, it reads only the metadata of these. That is enough to remove their ownership labels.
-func ListForRemoval(ctx context.Context, s *session.Access, owner component.Owner, removals []*record.Removal) (LiveObjects, error) {
+func ListForRemoval(
+	ctx context.Context, s *session.Access, owner component.Owner, removals []*record.Removal,
+) (LiveObjects, error) {
 	items := make([]record.Item, len(removals))
 	keepsCRDs := true
 	for i, removal := range removals {
 		items[i] = removal.Item
-		keepsCRDs = keepsCRDs && (removal.Orphan || removal.Item.ID.GroupKind() != crd.Kind)
+		deletesCRD := !removal.Orphan && removal.Item.ID.GroupKind() == crd.Kind
+		keepsCRDs = keepsCRDs && !deletesCRD
 	}
-	live, err := listUnderEachLabel(ctx, s, owner, items, func(ctx context.Context, target ListTarget, selector string) ([]unstructured.Unstructured, error) {
+	read := func(ctx context.Context, target ListTarget, selector string) ([]unstructured.Unstructured, error) {
 		if keepsCRDs && target.GVK.GroupKind() == crd.Kind {
 			if list, ok := ListMetadata(ctx, s, target, selector); ok {
 				return list, nil
 			}
 		}
 		return ListIn(ctx, s, target, selector, items, Refuse)
-	})
+	}
+	live, err := listUnderEachLabel(ctx, s, owner, items, read)
 	if err != nil {
 		return live, err
 	}
@@ -36,7 +40,9 @@ func ListForRemoval(ctx context.Context, s *session.Access, owner component.Owne
 }
 
 // ListMetadata reads only the metadata of a target. After any error, ok is false, and the caller continues with [ListIn].
-func ListMetadata(ctx context.Context, s *session.Access, target ListTarget, selector string) (list []unstructured.Unstructured, ok bool) {
+func ListMetadata(
+	ctx context.Context, s *session.Access, target ListTarget, selector string,
+) (list []unstructured.Unstructured, ok bool) {
 	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, target.GVK)
 	if err != nil {
 		return nil, false

@@ -20,7 +20,8 @@ var annotators = []string{"kubectl-annotate", "kubectl-edit", "kubectl-patch"}
 // ManualDeletePolicies returns the annotations with which somebody protects a live object from deletion. No update removes
 // them, unless the annotations of the manifest set the same policy themselves.
 func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, manifest map[string]string) *fieldpath.Set {
-	prefix, protecting := s.Options.AnnotationPrefix, fieldpath.NewSet()
+	prefix := s.Options.AnnotationPrefix
+	protecting := fieldpath.NewSet()
 	explicit, _ := object.Annotation(manifest, prefix, "delete-policy")
 	for key, value := range live.GetAnnotations() {
 		policy := component.PolicyOn(map[string]string{key: value}, prefix)
@@ -34,9 +35,10 @@ func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, ma
 	if protecting.Empty() {
 		return protecting
 	}
-	byHand, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+	ofAnnotators := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return !slices.Contains(annotators, entry.Manager)
-	})...)
+	})
+	byHand, err := cluster.FieldsOf(ofAnnotators...)
 	if err != nil {
 		return protecting // The update reports the unreadable entry.
 	}

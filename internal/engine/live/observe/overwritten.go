@@ -17,11 +17,16 @@ import (
 
 // addOverwritten reads by name the objects that a listing has missed, and adds those whose ownership labels
 // a controller has overwritten. Objects whose absence is expected cost no request.
-func addOverwritten(ctx context.Context, s *session.Access, owner component.Owner, items []record.Item, live LiveObjects) error {
-	missed := slices.DeleteFunc(slices.Clone(items), func(item record.Item) bool { return live[item.ID] != nil || !MayBeOverwritten(&item) })
-	found, err := parallel.Map(ctx, s.Options.Workers, missed, func(ctx context.Context, item record.Item) (*unstructured.Unstructured, error) {
-		return getOverwritten(ctx, s, owner, &item)
+func addOverwritten(
+	ctx context.Context, s *session.Access, owner component.Owner, items []record.Item, live LiveObjects,
+) error {
+	missed := slices.DeleteFunc(slices.Clone(items), func(item record.Item) bool {
+		return live[item.ID] != nil || !MayBeOverwritten(&item)
 	})
+	get := func(ctx context.Context, item record.Item) (*unstructured.Unstructured, error) {
+		return getOverwritten(ctx, s, owner, &item)
+	}
+	found, err := parallel.Map(ctx, s.Options.Workers, missed, get)
 	for _, obj := range found {
 		if obj != nil {
 			live[object.IDOf(obj)] = obj
@@ -38,7 +43,9 @@ func MayBeOverwritten(item *record.Item) bool {
 
 // getOverwritten reads the object of an item; nil unless it belongs to the owner. The listing has already decided
 // what a missing permission means.
-func getOverwritten(ctx context.Context, s *session.Access, owner component.Owner, item *record.Item) (*unstructured.Unstructured, error) {
+func getOverwritten(
+	ctx context.Context, s *session.Access, owner component.Owner, item *record.Item,
+) (*unstructured.Unstructured, error) {
 	live, err := GetItem(ctx, s, item)
 	if cluster.ReasonOf(err) == cluster.Forbidden || apierrors.IsMethodNotSupported(err) {
 		return nil, nil
@@ -46,7 +53,8 @@ func getOverwritten(ctx context.Context, s *session.Access, owner component.Owne
 	if err != nil || live == nil {
 		return nil, err
 	}
-	if ours, err := record.Owns(ctx, s, owner, item, live); !ours {
+	ours, err := record.Owns(ctx, s, owner, item, live)
+	if !ours {
 		return nil, s.ConnectionError(err)
 	}
 	return live, nil

@@ -14,7 +14,9 @@ import (
 )
 
 // HasData is [loss.DataOwner.HasData] for a live object, which may be nil. It reads PVCs only for a custom resource.
-func HasData(ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, live *unstructured.Unstructured) (bool, error) {
+func HasData(
+	ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, live *unstructured.Unstructured,
+) (bool, error) {
 	if live == nil {
 		return false, nil
 	}
@@ -28,14 +30,17 @@ func HasData(ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, liv
 }
 
 // AddOwnedPVCs gives the snapshots of custom resources their PVCs, and drops those that own none.
-func AddOwnedPVCs(ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, dataOwners map[string]loss.Snapshot) error {
+func AddOwnedPVCs(
+	ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, dataOwners map[string]loss.Snapshot,
+) error {
 	for key, snapshot := range dataOwners {
 		if !loss.IsCustom(snapshot.ID.GroupKind()) {
 			continue
 		}
 		err := pvcs.FindOwned(ctx, s.Cluster, &snapshot.DataOwner)
 		// A broken operator must not stop the plan that repairs it. PVCs that no plan names stay.
-		if _, unreadable := errors.AsType[*cluster.UnreadableOwnersError](err); err != nil && !unreadable {
+		_, unreadable := errors.AsType[*cluster.UnreadableOwnersError](err)
+		if err != nil && !unreadable {
 			return s.ConnectionError(err)
 		}
 		ReadPVCPolicies(s, snapshot.PVCs)
@@ -57,7 +62,8 @@ func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) 
 			owners[item.Key] = loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID}}
 		}
 	}
-	if AddOwnedPVCs(ctx, s, &cluster.PVCLists{OwnerTimeout: s.ReadTimeout}, owners) != nil || len(owners) == 0 {
+	err := AddOwnedPVCs(ctx, s, &cluster.PVCLists{OwnerTimeout: s.ReadTimeout}, owners)
+	if err != nil || len(owners) == 0 {
 		return nil
 	}
 	return owners
@@ -66,6 +72,7 @@ func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) 
 // ReadPVCPolicies replaces the annotations of PVCs with the delete policies in them.
 func ReadPVCPolicies(s *session.Access, pvcs []loss.PVC) {
 	for i, pvc := range pvcs {
-		pvcs[i].Policy, pvcs[i].Annotations = string(component.PolicyOn(pvc.Annotations, s.Options.AnnotationPrefix)), nil
+		pvcs[i].Policy = string(component.PolicyOn(pvc.Annotations, s.Options.AnnotationPrefix))
+		pvcs[i].Annotations = nil
 	}
 }

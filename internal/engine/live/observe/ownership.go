@@ -18,7 +18,8 @@ import (
 // if it is the same component with another cluster id. Objects that a controller owns are foreign, unless
 // the component has applied them. item is nil if the inventory does not list the object.
 func OwnershipOf(
-	ctx context.Context, s *session.Access, live *unstructured.Unstructured, item *record.Item, owner component.Owner, c component.Component,
+	ctx context.Context, s *session.Access, live *unstructured.Unstructured, item *record.Item,
+	owner component.Owner, c component.Component,
 ) (component.Ownership, error) {
 	if live == nil {
 		return component.Absent, nil
@@ -28,7 +29,8 @@ func OwnershipOf(
 	sameComponent := ok && namespace == c.Namespace && name == c.Name
 	// Most controllers copy labels to the objects that they create, so the label alone is not enough there.
 	mayBeCopy := has.Controller != "" && has.ID != owner.ID
-	switch ours, err := record.Owns(ctx, s, owner, item, live); {
+	ours, err := record.Owns(ctx, s, owner, item, live)
+	switch {
 	case err != nil:
 		return component.Foreign, err
 	case ours && !mayBeCopy, ours && item.WasAppliedTo(s, live):
@@ -38,7 +40,8 @@ func OwnershipOf(
 	case has.Hash == "", sameComponent:
 		return component.Unowned, nil
 	}
-	if listed, err := record.MayList(ctx, s, has, object.IDOf(live)); listed {
+	listed, err := record.MayList(ctx, s, has, object.IDOf(live))
+	if listed {
 		return component.Foreign, err
 	}
 	return component.Unowned, nil
@@ -58,7 +61,8 @@ func ReadOwnerships(s *session.Access, rec *record.Record, live LiveObjects) {
 func ReadOwnership(s *session.Access, item *record.Item, live *unstructured.Unstructured, ofChart bool) {
 	item.Adopted = item.Adopted || s.OwnerLabels().IsAdopted(live)
 	item.Controlled = metav1.GetControllerOf(live) != nil
-	policies, problems := component.PoliciesOf(live, s.Options.AnnotationPrefix, component.Defaults{Delete: item.DeletePolicy})
+	defaults := component.Defaults{Delete: item.DeletePolicy}
+	policies, problems := component.PoliciesOf(live, s.Options.AnnotationPrefix, defaults)
 	if len(problems) == 0 && policies.DeleteExplicit && policies.Delete != component.DeleteDelete {
 		item.DeletePolicy = record.Strictest(*item, policies.Delete)
 		item.DeleteExplicit = true

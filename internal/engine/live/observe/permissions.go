@@ -24,7 +24,12 @@ func IsAllowed(ctx context.Context, s *session.Access, access cluster.Permission
 // CheckImpersonation returns an error if the provider's user has no permission to impersonate the
 // service account. Every request would fail.
 func CheckImpersonation(ctx context.Context, s *session.Access) error {
-	impersonate := cluster.Permission{Verb: "impersonate", Type: cluster.ServiceAccountType, Namespace: s.Account.Namespace, Name: s.Account.Name}
+	impersonate := cluster.Permission{
+		Verb:      "impersonate",
+		Type:      cluster.ServiceAccountType,
+		Namespace: s.Account.Namespace,
+		Name:      s.Account.Name,
+	}
 	if s.Account.Name == "" || IsAllowed(ctx, s.AsProvider(), impersonate) {
 		return nil
 	}

@@ -32,12 +32,14 @@ func Resolve(
 		if _, asked := answers[gvk]; !asked {
 			types[gvk], answers[gvk] = s.Cluster.Catalog.TypeFor(ctx, gvk)
 		}
+		err := answers[gvk]
 		var notServed *cluster.NotServedError
-		if err := answers[gvk]; errors.As(err, &notServed) {
+		if errors.As(err, &notServed) {
 			unserved[want.ID] = notServed
 			resolved = append(resolved, want)
 			continue
-		} else if err != nil {
+		}
+		if err != nil {
 			return nil, nil, s.ConnectionError(err)
 		}
 		resolved = append(resolved, WithType(want, types[gvk], c.ObjectNamespace()))

@@ -24,14 +24,19 @@ type Watched struct {
 func Watch(ctx context.Context, s *session.Access, owner component.Owner, objects []Watched) <-chan cluster.Event {
 	var selections []cluster.Selection
 	for _, o := range objects {
-		selected := cluster.Selection{Type: object.Type{GVK: o.ID.GroupKind().WithVersion(o.Version)}, Namespace: o.ID.Namespace}
+		selected := cluster.Selection{
+			Type:      object.Type{GVK: o.ID.GroupKind().WithVersion(o.Version)},
+			Namespace: o.ID.Namespace,
+		}
 		if o.Others {
 			selected.Name = o.ID.Name
 			selections = append(selections, selected)
 			continue
 		}
-		for _, selected.Labels = range s.OwnerLabels().Selectors(owner) {
-			if !slices.ContainsFunc(selections, func(other cluster.Selection) bool { return sameObjects(selected, other) }) {
+		for _, selector := range s.OwnerLabels().Selectors(owner) {
+			selected.Labels = selector
+			isSame := func(other cluster.Selection) bool { return sameObjects(selected, other) }
+			if !slices.ContainsFunc(selections, isSame) {
 				selections = append(selections, selected)
 			}
 		}

@@ -11,18 +11,20 @@ import (
 // blockedPod is a pod that cannot be scheduled, or cannot get a volume.
 type blockedPod struct {
 	*corev1.Pod
-	// why has the words of Kubernetes.
+	// why is the message of the scheduler, or of the event about the volume.
 	why string
 }
 
+// blockedAmong returns the pods that cannot be scheduled or cannot get a volume, once for each message about that.
 func (f *Descendants) blockedAmong(pods []*corev1.Pod) (blocked []blockedPod) {
 	for _, pod := range pods {
 		if why, refused := unscheduled(pod); refused {
 			blocked = append(blocked, blockedPod{pod, why})
 		}
+
 		for _, event := range f.warnings {
 			lacksVolume := event.Reason == "FailedAttachVolume" || event.Reason == "FailedMount"
-			// The event outlives its cause.
+			// The event outlives its cause, so it only counts while no container has started.
 			if lacksVolume && event.InvolvedObject.UID == pod.UID && awaitsFirstContainer(pod) {
 				blocked = append(blocked, blockedPod{pod, event.Message})
 			}
@@ -46,13 +48,16 @@ func awaitsFirstContainer(pod *corev1.Pod) bool {
 // portHeldBy returns a host port for which the pod waits, and which another pod has; 0 if there is none.
 func (p blockedPod) portHeldBy(holder *corev1.Pod) int32 {
 	node := tiedNode(p.Pod)
+	// The scheduler says "didn't have free ports for the requested pod ports".
 	lacksPort := strings.Contains(p.why, "free ports")
+	// The pod of a DaemonSet can only run on one node, so a holder elsewhere is not in its way.
 	needsOtherNode := node != "" && node != holder.Spec.NodeName
 	if !lacksPort || needsOtherNode {
 		return 0
 	}
+
 	for _, wanted := range portsOf(p.Pod) {
-		collides := func(held corev1.ContainerPort) bool { return collide(wanted, held) }
+		collides := func(held corev1.ContainerPort) bool { return needSameHostPort(wanted, held) }
 		if slices.ContainsFunc(portsOf(holder), collides) {
 			return wanted.HostPort
 		}
@@ -67,7 +72,8 @@ func portsOf(pod *corev1.Pod) (ports []corev1.ContainerPort) {
 	return ports
 }
 
-func collide(a, b corev1.ContainerPort) bool {
+// needSameHostPort reports whether two container ports need the same port of their node.
+func needSameHostPort(a, b corev1.ContainerPort) bool {
 	isAny := func(address string) bool { return address == "" || address == "0.0.0.0" }
 	sameAddress := a.HostIP == b.HostIP || isAny(a.HostIP) || isAny(b.HostIP)
 	return a.HostPort != 0 && a.HostPort == b.HostPort && a.Protocol == b.Protocol && sameAddress
@@ -80,12 +86,15 @@ func (p blockedPod) pvcHeldBy(holder *corev1.Pod, pvcs []unstructured.Unstructur
 		if !mountsPVC(p.Pod, &pvc) || !mountsPVC(holder, &pvc) {
 			continue
 		}
+
 		modes, _, _ := unstructured.NestedStringSlice(pvc.Object, "spec", "accessModes")
 		volume, _, _ := unstructured.NestedString(pvc.Object, "spec", "volumeName")
-		isOfOtherPod := slices.Contains(modes, onePod) && strings.Contains(p.why, onePod)
+		// The scheduler names this access mode if it refuses a second pod for the PVC.
+		allowsOnlyOnePod := slices.Contains(modes, onePod) && strings.Contains(p.why, onePod)
+		// A volume that is attached to one node cannot be attached to another, as with ReadWriteOnce.
 		isOnOtherNode := p.Spec.NodeName != holder.Spec.NodeName &&
 			strings.Contains(p.why, `Multi-Attach error for volume "`+volume+`"`)
-		if isOfOtherPod || isOnOtherNode {
+		if allowsOnlyOnePod || isOnOtherNode {
 			return pvc.GetName()
 		}
 	}

@@ -13,16 +13,20 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
-// culpritAmong returns the first object that has failed. After a timeout, it returns the first one with the most
-// telling reason, because a frontend that waits for its crashing database is not the cause.
-func culpritAmong(unready []Unready, families map[string]*Descendants) fault.Culprit {
+// culpritAmong returns the object that most likely keeps a component from being ready, with a reason in one word. That
+// is the first object that has failed. After a timeout, it is the first one with the most telling reason, because a
+// frontend that waits for its crashing database is not the cause.
+func culpritAmong(unready []Unready, byNamespace map[string]*Descendants) fault.Culprit {
 	if at := slices.IndexFunc(unready, func(u Unready) bool { return u.Failed }); at >= 0 {
 		unready = unready[at : at+1]
 	}
+
 	var culprit fault.Culprit
 	best := 0
 	for _, u := range unready {
-		reasons := reasonsOf(u, cmp.Or(families[u.ID.Namespace], &Descendants{}))
+		// No pods were read for a cluster-scoped object, or for one beyond the limit of the explanation.
+		reasons := reasonsOf(u, cmp.Or(byNamespace[u.ID.Namespace], &Descendants{}))
+		// The index of the first usable reason is its rank. The last reason always matches.
 		rank := slices.IndexFunc(reasons, oneWord.MatchString)
 		if culprit.Reason == "" || rank < best {
 			culprit = fault.Culprit{ID: u.ID, Reason: reasons[rank]}
@@ -35,7 +39,8 @@ func culpritAmong(unready []Unready, families map[string]*Descendants) fault.Cul
 // oneWord matches a reason as Kubernetes spells it. Some operators put a sentence or a value into that field.
 var oneWord = regexp.MustCompile(`^[A-Z][A-Za-z]{2,63}$`)
 
-// reasonsOf returns a reason from each place where Kubernetes may give one, the most telling first. The last is never empty.
+// reasonsOf returns a reason from each place where Kubernetes may give one, the most telling first. A place without a
+// reason has an empty entry, so that the indexes of two objects can be compared. The last is never empty.
 func reasonsOf(u Unready, f *Descendants) []string {
 	var trouble, warning, state string
 	for _, pod := range unreadyPods(f.PodsOf(u.UID)) {
@@ -43,15 +48,17 @@ func reasonsOf(u Unready, f *Descendants) []string {
 		warning = cmp.Or(warning, f.lastWarning(pod.UID))
 		state = cmp.Or(state, podState(pod))
 	}
+
 	var phase string
-	last := "NotReady"
+	fallback := "NotReady"
 	if u.Live == nil {
-		last = "NotFound"
+		fallback = "NotFound"
 	} else if u.Failed {
-		last = "Failed"
+		fallback = "Failed"
 	} else {
 		phase, _, _ = unstructured.NestedString(u.Live.Object, "status", "phase")
 	}
+
 	return []string{
 		trouble,
 		conditionReason(u.Live, "True", "Failed", "Stalled", "ReplicaFailure", "Degraded"),
@@ -60,11 +67,12 @@ func reasonsOf(u Unready, f *Descendants) []string {
 		conditionReason(u.Live, "False", "Ready", "Synced", "Available", "Established", "Accepted", "Programmed"),
 		f.lastWarning(u.UID),
 		phase,
-		last,
+		fallback,
 	}
 }
 
-// unreadyPods returns the newest pod first, because older ones may have the problem that the update was to correct.
+// unreadyPods returns the pods that should be ready, and are not. The newest comes first, because older ones may have
+// the problem that the update was to correct.
 func unreadyPods(pods []*corev1.Pod) []*corev1.Pod {
 	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
 		return pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded || status.IsPodReady(pod)
@@ -83,6 +91,7 @@ func podTrouble(pod *corev1.Pod) string {
 	if hasEnded(pod) && pod.Status.Reason != "" {
 		return pod.Status.Reason // The containers of an evicted pod look as if they had crashed.
 	}
+
 	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		waiting := cmp.Or(container.State.Waiting, &corev1.ContainerStateWaiting{}).Reason
 		ended := cmp.Or(
@@ -90,11 +99,14 @@ func podTrouble(pod *corev1.Pod) string {
 			container.LastTerminationState.Terminated,
 			&corev1.ContainerStateTerminated{},
 		)
+		// The order matters: a ready container has recovered from whatever has happened before, and OOMKilled
+		// says more than the CrashLoopBackOff that follows it.
 		switch {
 		case container.Ready:
 		case ended.Reason == "OOMKilled":
 			return ended.Reason
 		case waiting != "" && waiting != "ContainerCreating" && waiting != "PodInitializing":
+			// Every container waits for these two reasons at first. Any other is a problem, such as ImagePullBackOff.
 			return waiting
 		case ended.ExitCode != 0 && container.RestartCount > 0:
 			return "CrashLoopBackOff" // Kubernetes says so only between two attempts.
@@ -116,20 +128,22 @@ func podState(pod *corev1.Pod) string {
 	return ""
 }
 
-// conditionReason returns the reason of the first condition that has a status and one of some types.
-func conditionReason(live *unstructured.Unstructured, is string, kinds ...string) string {
+// conditionReason returns the reason of the first condition that has the given status, such as "False", and one of the
+// given types. It is empty if there is none, or if live is nil.
+func conditionReason(live *unstructured.Unstructured, wantedStatus string, conditionTypes ...string) string {
 	if live == nil {
 		return ""
 	}
 	for _, condition := range status.Conditions(live) {
-		if condition.Status == is && slices.Contains(kinds, condition.Type) {
+		if condition.Status == wantedStatus && slices.Contains(conditionTypes, condition.Type) {
 			return condition.Reason
 		}
 	}
 	return ""
 }
 
-// lastWarning returns the reason of the latest warning event about an object.
+// lastWarning returns the reason of the latest warning event about an object. The events are sorted, the latest first.
+// uid is empty for an object that does not exist, which must not match the events that have no UID.
 func (f *Descendants) lastWarning(uid types.UID) string {
 	for _, event := range f.warnings {
 		if uid != "" && event.InvolvedObject.UID == uid {

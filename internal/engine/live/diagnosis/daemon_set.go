@@ -19,7 +19,8 @@ func nodeRemark(pod *corev1.Pod) string {
 	return ""
 }
 
-// tiedNode returns the only node on which a pod of a DaemonSet can run; empty for other pods.
+// tiedNode returns the only node on which a pod of a DaemonSet can run; empty for other pods. The controller of the
+// DaemonSet gives each pod a required node affinity for the name of one node.
 func tiedNode(pod *corev1.Pod) string {
 	affinity := pod.Spec.Affinity
 	if affinity == nil || affinity.NodeAffinity == nil {
@@ -29,6 +30,7 @@ func tiedNode(pod *corev1.Pod) string {
 	if required == nil {
 		return ""
 	}
+
 	for _, term := range required.NodeSelectorTerms {
 		for _, field := range term.MatchFields {
 			selectsByName := field.Key == metav1.ObjectNameField && field.Operator == corev1.NodeSelectorOpIn
@@ -40,29 +42,34 @@ func tiedNode(pod *corev1.Pod) string {
 	return ""
 }
 
-// daemonSetAdvice returns a condition that tolerates the nodes without room for the pod of a DaemonSet. The
-// condition still waits for the rollout on all other nodes.
-func daemonSetAdvice(u Unready, nodes int) []string {
-	if nodes == 0 || u.Live == nil || u.ID.GroupKind() != object.DaemonSetKind {
+// daemonSetAdvice returns lines that suggest a ready_when condition for a DaemonSet whose pods do not fit on some
+// nodes. fullNodes is their number. The condition tolerates that many, and still waits for the rollout on all others.
+// It returns nil for other objects, and if all pods are scheduled.
+func daemonSetAdvice(u Unready, fullNodes int) []string {
+	if fullNodes == 0 || u.Live == nil || u.ID.GroupKind() != object.DaemonSetKind {
 		return nil
 	}
+
 	condition := fmt.Sprintf(
 		"ready || object.status.numberUnavailable <= %d && object.status.observedGeneration == object.metadata.generation",
-		nodes)
+		fullNodes)
+	// With the strategy OnDelete, Kubernetes replaces no pod, so there is no rollout to wait for.
 	rolls := !object.StrategyOf(u.Live.Object).OnDelete
 	if rolls {
 		condition += " && object.status.updatedNumberScheduled == object.status.desiredNumberScheduled"
 	}
 	lines := []string{
 		fmt.Sprintf("   A DaemonSet needs a ready pod on each of its nodes. To tolerate %s without one, add this to the resource:",
-			phrase.Counted(nodes, "node", "nodes")),
+			phrase.Counted(fullNodes, "node", "nodes")),
 		fmt.Sprintf("     ready_when = { %q = %q }", u.ID.String(), condition),
 	}
+
+	// The unscheduled pods count as unavailable, and can keep the rollout from going on.
 	updated, _, _ := unstructured.NestedInt64(u.Live.Object, "status", "updatedNumberScheduled")
 	desired, _, _ := unstructured.NestedInt64(u.Live.Object, "status", "desiredNumberScheduled")
 	if rolls && updated < desired {
 		lines = append(lines, fmt.Sprintf(
-			" Kubernetes updates the other pods only if maxUnavailable or maxSurge of the DaemonSet is above %d.", nodes))
+			" Kubernetes updates the other pods only if maxUnavailable or maxSurge of the DaemonSet is above %d.", fullNodes))
 	}
 	return lines
 }

@@ -25,8 +25,10 @@ import (
 // warnings about them. It finds the pods behind an object whatever kinds are in between: those of a
 // Deployment, of a CronJob, or of a custom resource whose operator creates Deployments.
 type Descendants struct {
-	pods     []*corev1.Pod
-	parents  map[types.UID][]types.UID
+	pods []*corev1.Pod
+	// parents are the UIDs in the owner references of each object.
+	parents map[types.UID][]types.UID
+	// warnings are the events of that type, the latest first.
 	warnings []corev1.Event
 	// owners are the UIDs of the objects that own others.
 	owners map[object.ID]types.UID
@@ -38,19 +40,21 @@ type Descendants struct {
 	Unreadable []string
 }
 
-// ReadDescendants reads the pods and events of a namespace, and every kind that owns one of its
-// objects.
+// ReadDescendants reads the pods and events of a namespace, and every kind that owns one of its pods, directly or not.
+// It never fails, because it only serves an explanation. What it cannot read is missing in the result.
 func ReadDescendants(ctx context.Context, s *session.Access, namespace string) *Descendants {
 	f := &Descendants{parents: map[types.UID][]types.UID{}}
 	var err error
 	f.pods, err = ListPods(ctx, s, namespace, "")
 	f.knowsPods = err == nil
-	f.hide("pods", err)
+	f.noteIfForbidden("pods", err)
+
 	var owners []metav1.OwnerReference
 	for _, pod := range f.pods {
 		owners = append(owners, f.addOwners(pod)...)
 	}
-	_ = f.readOwners(ctx, s.ProviderCluster(), namespace, owners) // The explanation does with the pods that it finds.
+	_ = f.readOwners(ctx, s.ProviderCluster(), namespace, owners)
+
 	f.readWarnings(ctx, s, namespace)
 	return f
 }
@@ -69,11 +73,13 @@ func DescendantsOf(objects []*unstructured.Unstructured) *Descendants {
 			f.pods = append(f.pods, pod)
 		}
 	}
+
 	slices.SortFunc(f.pods, func(a, b *corev1.Pod) int { return strings.Compare(a.Name, b.Name) })
 	return f
 }
 
-func (f *Descendants) hide(kinds string, err error) {
+// noteIfForbidden notes the kinds that the user has no permission to list, so that the explanation can say so.
+func (f *Descendants) noteIfForbidden(kinds string, err error) {
 	if err != nil && cluster.ReasonOf(err) == cluster.Forbidden {
 		f.Unreadable = append(f.Unreadable, kinds)
 	}
@@ -86,10 +92,13 @@ func (f *Descendants) addOwners(obj metav1.Object) []metav1.OwnerReference {
 		f.owners = map[object.ID]types.UID{}
 		f.revisions = map[types.UID]int{}
 	}
+
+	// A Deployment has this annotation, too. But only its ReplicaSets count, which have an owner.
 	revision, err := strconv.Atoi(obj.GetAnnotations()[RevisionAnnotation])
 	if err == nil && len(owners) > 0 {
 		f.revisions[obj.GetUID()] = revision
 	}
+
 	for _, owner := range owners {
 		group := schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).Group
 		f.owners[object.ID{Group: group, Kind: owner.Kind, Namespace: obj.GetNamespace(), Name: owner.Name}] = owner.UID
@@ -98,8 +107,8 @@ func (f *Descendants) addOwners(obj metav1.Object) []metav1.OwnerReference {
 	return owners
 }
 
-// readOwners reads the owners of the owners. The chain ends at a kind that cannot be read. The error
-// says why, unless the kind is not served.
+// readOwners reads the owners of the owners, up to the top, with one LIST for each kind. The chain ends at a kind that
+// is cluster-scoped, or cannot be read. The error says why, unless the kind is not served.
 func (f *Descendants) readOwners(
 	ctx context.Context, c *cluster.Cluster, namespace string, owners []metav1.OwnerReference,
 ) error {
@@ -112,6 +121,7 @@ func (f *Descendants) readOwners(
 			continue
 		}
 		read[gvk.GroupKind()] = true
+
 		var items []metav1.PartialObjectMetadata
 		served, err := c.Catalog.AnyTypeFor(ctx, gvk)
 		if err == nil && served.Namespaced {
@@ -120,6 +130,7 @@ func (f *Descendants) readOwners(
 		if err != nil && cluster.ReasonOf(err) != cluster.NotServed {
 			failures = append(failures, err)
 		}
+
 		for i := range items {
 			owners = append(owners, f.addOwners(&items[i])...)
 		}
@@ -127,9 +138,11 @@ func (f *Descendants) readOwners(
 	return errors.Join(failures...)
 }
 
+// readWarnings reads the warning events of a namespace, masks the secrets in them, and sorts them, the latest first.
 func (f *Descendants) readWarnings(ctx context.Context, s *session.Access, namespace string) {
 	items, err := s.ProviderCluster().List(ctx, cluster.EventType, namespace, "")
-	f.hide("events", err)
+	f.noteIfForbidden("events", err)
+
 	for _, item := range items {
 		var event corev1.Event
 		decodeErr := runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, &event)
@@ -168,15 +181,17 @@ func (f *Descendants) isBelow(uid, ancestor types.UID) bool {
 	return f.isBelowAny(uid, map[types.UID]bool{ancestor: true})
 }
 
+// isBelowAny is [Descendants.isBelow] for several ancestors. It visits each owner once, because owner references can
+// form a cycle.
 func (f *Descendants) isBelowAny(uid types.UID, ancestors map[types.UID]bool) bool {
 	seen := map[types.UID]bool{}
-	for front := []types.UID{uid}; len(front) > 0; front = front[1:] {
-		if ancestors[front[0]] {
+	for queue := []types.UID{uid}; len(queue) > 0; queue = queue[1:] {
+		if ancestors[queue[0]] {
 			return true
 		}
-		if !seen[front[0]] {
-			seen[front[0]] = true
-			front = append(front, f.parents[front[0]]...)
+		if !seen[queue[0]] {
+			seen[queue[0]] = true
+			queue = append(queue, f.parents[queue[0]]...)
 		}
 	}
 	return false
@@ -186,17 +201,19 @@ func (f *Descendants) isBelowAny(uid types.UID, ancestors map[types.UID]bool) bo
 // known lines already contain. Events with the same cause all count, such as those of two probes.
 func (f *Descendants) EventLines(uid types.UID, now time.Time, known []string) []string {
 	var lines []string
-	said := strings.Join(known, "\n")
+	knownText := strings.Join(known, "\n")
 	listed := map[string]bool{}
 	for _, event := range f.warnings {
 		about := event.InvolvedObject
-		if !f.isBelow(about.UID, uid) || listed[event.Message] || strings.Contains(said, causeIn(event.Message)) {
+		if !f.isBelow(about.UID, uid) || listed[event.Message] || strings.Contains(knownText, causeIn(event.Message)) {
 			continue
 		}
 		listed[event.Message] = true
+
 		if len(lines) == eventLimit {
 			return append(lines, "   and older events")
 		}
+
 		on := ""
 		if about.UID != uid {
 			on = fmt.Sprintf(" on %s %s", about.Kind, about.Name)
@@ -211,6 +228,7 @@ func (f *Descendants) EventLines(uid types.UID, now time.Time, known []string) [
 // container has the same cause, with other words before it.
 func causeIn(message string) string {
 	_, cause, ok := strings.Cut(message, ": ")
+	// A short rest, such as "not found", could also occur in a line about something else.
 	if ok && len(cause) > len(message)/2 {
 		return cause
 	}
@@ -219,7 +237,10 @@ func causeIn(message string) string {
 
 // EventTimes says when an event last happened, and how often.
 func EventTimes(event corev1.Event, now time.Time) string {
+	// The clock of the cluster can be ahead of ours.
 	text := fmt.Sprintf("%s ago", max(0, now.Sub(lastSeen(event))).Round(time.Second))
+
+	// The older API for events counts in Count, and the newer one in Series.
 	count := event.Count
 	if event.Series != nil {
 		count = max(count, event.Series.Count)
@@ -230,7 +251,8 @@ func EventTimes(event corev1.Event, now time.Time) string {
 	return text
 }
 
-// lastSeen returns when an event last happened. There are several fields for this.
+// lastSeen returns when an event last happened. The two APIs for events fill in different fields, so it takes the first
+// one that is set. A series of repeated events can have a later time.
 func lastSeen(event corev1.Event) time.Time {
 	latest := event.LastTimestamp.Time
 	for _, other := range []time.Time{event.EventTime.Time, event.FirstTimestamp.Time, event.CreationTimestamp.Time} {

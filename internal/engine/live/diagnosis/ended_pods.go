@@ -16,9 +16,10 @@ func hasEnded(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 }
 
-// withoutReplaced leaves out the ended pods of ReplicaSets, because an evicted pod can stay for weeks. If the
-// newest ReplicaSet has no other pods, its latest one remains to explain that.
+// withoutReplaced leaves out the ended pods of ReplicaSets, because an evicted pod can stay for weeks. If the newest
+// ReplicaSet has only ended pods, its latest one remains to explain that. The pods of other controllers all remain.
 func withoutReplaced(pods []*corev1.Pod, isNewest func(replicaSet types.UID) bool) []*corev1.Pod {
+	// For each ReplicaSet, find its latest ended pod, and whether it has a pod that has not ended.
 	latest := map[types.UID]*corev1.Pod{}
 	active := sets.New[types.UID]()
 	for _, pod := range pods {
@@ -29,6 +30,7 @@ func withoutReplaced(pods []*corev1.Pod, isNewest func(replicaSet types.UID) boo
 			latest[set] = pod
 		}
 	}
+
 	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
 		set := replicaSetOf(pod)
 		if set == "" || !hasEnded(pod) {
@@ -39,7 +41,7 @@ func withoutReplaced(pods []*corev1.Pod, isNewest func(replicaSet types.UID) boo
 	})
 }
 
-// replicaSetOf is empty for the pods of other controllers.
+// replicaSetOf returns the UID of the ReplicaSet that controls a pod; empty for the pods of other controllers.
 func replicaSetOf(pod *corev1.Pod) types.UID {
 	if owner := metav1.GetControllerOf(pod); owner != nil && owner.Kind == "ReplicaSet" {
 		return owner.UID

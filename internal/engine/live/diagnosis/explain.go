@@ -28,7 +28,8 @@ type Unready struct {
 	Status string
 	// Failed means that the object can never become ready.
 	Failed bool
-	// LastPods describe pods that may be gone by now. More are lines that end the explanation.
+	// LastPods are lines about the pods as they were during the wait, because they may be gone by now. More are lines
+	// that end the explanation.
 	LastPods, More []string
 	Surroundings
 }
@@ -57,55 +58,65 @@ type Explanation struct {
 func Explain(ctx context.Context, s *session.Access, unready []Unready) Explanation {
 	ctx, cancel := context.WithTimeout(ctx, ExplainTime)
 	defer cancel()
+
 	var lines []string
-	families := familiesByNamespace{}
+	byNamespace := descendantsByNamespace{}
 	for i, u := range unready {
 		if i == fault.ExplainLimit {
 			lines = append(lines, fmt.Sprintf(" and %d more", len(unready)-fault.ExplainLimit))
 			break
 		}
+
 		headline := fmt.Sprintf(" %s   %s", cmp.Or(u.Key, u.ID.String()), u.Status)
 		own := append([]string{headline}, ConditionLines(u.Live)...)
+		// The search for pods and events is limited to the namespace of the object.
 		if u.ID.Namespace != "" {
-			own = familyLines(ctx, s, families, u, own)
+			own = appendPodLines(ctx, s, byNamespace, u, own)
 		}
 		lines = slices.Concat(lines, own, u.More)
 	}
-	for _, namespace := range slices.Sorted(maps.Keys(families)) {
-		if what := strings.Join(families[namespace].Unreadable, " and "); what != "" {
+
+	for _, namespace := range slices.Sorted(maps.Keys(byNamespace)) {
+		if what := strings.Join(byNamespace[namespace].Unreadable, " and "); what != "" {
 			lines = append(lines, "", fmt.Sprintf(
 				" The provider has no permission to list the %s of namespace %s, so their details "+
 					"are missing here.", what, namespace))
 		}
 	}
-	return Explanation{Lines: lines, Culprit: culpritAmong(unready, families)}
+
+	return Explanation{Lines: lines, Culprit: culpritAmong(unready, byNamespace)}
 }
 
-// familiesByNamespace reads each namespace once.
-type familiesByNamespace map[string]*Descendants
+// descendantsByNamespace has the pods, owners and events of the namespaces that were read so far.
+type descendantsByNamespace map[string]*Descendants
 
-func (all familiesByNamespace) in(ctx context.Context, s *session.Access, namespace string) *Descendants {
+// in returns what is known about a namespace, which it reads at the first call.
+func (all descendantsByNamespace) in(ctx context.Context, s *session.Access, namespace string) *Descendants {
 	if all[namespace] == nil {
 		all[namespace] = ReadDescendants(ctx, s, namespace)
 	}
 	return all[namespace]
 }
 
-// familyLines appends lines about the Pods of an object, about the events of both, and about what
+// appendPodLines appends lines about the Pods of an object, about the events of both, and about what
 // keeps the Pods from their nodes.
-func familyLines(
-	ctx context.Context, s *session.Access, families familiesByNamespace, u Unready, lines []string,
+func appendPodLines(
+	ctx context.Context, s *session.Access, byNamespace descendantsByNamespace, u Unready, lines []string,
 ) []string {
-	f := families.in(ctx, s, u.ID.Namespace)
+	f := byNamespace.in(ctx, s, u.ID.Namespace)
 	pods, quoted := DescribePods(ctx, s, f.PodsOf(u.UID))
 	if !quoted && len(u.LastPods) > 0 {
+		// No log is left, as when Kubernetes has deleted the pods of a Job at its deadline. Use what the wait has seen.
 		pods = append([]string{"   Kubernetes has deleted the pods. This is how they were last seen:"}, u.LastPods...)
 	}
 	lines = slices.Concat(lines, f.serviceLines(u), pods)
+
 	waiting := unscheduledPods(f.PodsOf(u.UID))
 	lines = slices.Concat(lines, f.EventLines(u.UID, s.Now(), lines), pendingPVCLines(ctx, s, f, u.Live, waiting))
-	former, inTheWay := formerWorkloadLines(ctx, s, families, u)
+
+	former, inTheWay := formerWorkloadLines(ctx, s, byNamespace, u)
 	if inTheWay {
+		// The old pods of a renamed workload block the new ones. Advice to tolerate missing pods would only hide that.
 		return append(lines, former...)
 	}
 	return slices.Concat(lines, former, daemonSetAdvice(u, len(waiting)))

@@ -28,19 +28,22 @@ type formerWorkload struct {
 	knowsPVCs bool
 }
 
-// formerWorkloadLines is for an upgrade that renames a workload, or changes its kind. The new pods may then wait for the
-// old ones, whose prune waits for the new ones. inTheWay means that the old pods are known to hold a port or a volume.
+// formerWorkloadLines names the former workloads that may block the pods of an unready object, after an upgrade that
+// renames a workload or changes its kind. The new pods may then wait for the old ones, whose prune waits for the new
+// ones. inTheWay means that the old pods are known to hold a port or a volume.
 func formerWorkloadLines(
-	ctx context.Context, s *session.Access, families familiesByNamespace, u Unready,
+	ctx context.Context, s *session.Access, byNamespace descendantsByNamespace, u Unready,
 ) (lines []string, inTheWay bool) {
-	f := families.in(ctx, s, u.ID.Namespace)
+	f := byNamespace.in(ctx, s, u.ID.Namespace)
 	pods := f.PodsOf(u.UID)
 	blocked := f.blockedAmong(pods)
 	if len(blocked) == 0 {
+		// No pod waits for a node or a volume, so old pods are not the cause.
 		return nil, false
 	}
+
 	var names []string
-	for _, former := range formerWorkloads(ctx, s, families, u.ToRemove) {
+	for _, former := range formerWorkloads(ctx, s, byNamespace, u.ToRemove) {
 		names = append(names, former.id.String())
 		if held := former.holds(blocked); held != "" {
 			inTheWay = true
@@ -48,22 +51,25 @@ func formerWorkloadLines(
 			lines = append(lines, former.advice(pods)...)
 		}
 	}
+
 	if len(names) == 0 {
 		return nil, false
 	}
 	return slices.Insert(lines, 0, "   Not pruned until this object is ready: "+phrase.Listed(names)+"."), inTheWay
 }
 
-// formerWorkloads returns those of the objects that have pods. It finds them by name, because the objects of a Helm
-// release have no recorded UID.
+// formerWorkloads returns those of the objects to prune that have pods on nodes. It finds them by name, because the
+// objects of a Helm release have no recorded UID.
 func formerWorkloads(
-	ctx context.Context, s *session.Access, families familiesByNamespace, toRemove []object.ID,
+	ctx context.Context, s *session.Access, byNamespace descendantsByNamespace, toRemove []object.ID,
 ) (all []formerWorkload) {
 	for _, id := range toRemove {
 		if id.Namespace == "" {
-			continue
+			continue // A cluster-scoped object is no workload.
 		}
-		f := families.in(ctx, s, id.Namespace)
+
+		f := byNamespace.in(ctx, s, id.Namespace)
+		// A pod without a node, or one that has ended, holds no port and no volume.
 		pods := slices.DeleteFunc(f.PodsOf(f.owners[id]), func(pod *corev1.Pod) bool {
 			return pod.Spec.NodeName == "" || hasEnded(pod)
 		})
@@ -90,14 +96,17 @@ func (w formerWorkload) holds(blocked []blockedPod) string {
 	return ""
 }
 
-// advice says how to remove a workload that is in the way of new pods, unless that may cost data or the last working pods.
-func (w formerWorkload) advice(successors []*corev1.Pod) []string {
+// advice says how to remove a workload that is in the way of new pods, unless that may cost data or the last working
+// pods.
+func (w formerWorkload) advice(newPods []*corev1.Pod) []string {
 	switch {
 	case w.ownsPVCs():
 		return []string{"   Do not delete it by hand: Kubernetes would delete its PVCs, too."}
 	case w.id.Group != appsv1.GroupName, w.id.GroupKind() == object.StatefulSetKind && !w.knowsPVCs:
-		return nil // Nothing says what its deletion takes along.
-	case slices.ContainsFunc(successors, failsByItself):
+		// Nothing says what its deletion takes along: it is a kind such as a custom resource, or its PVCs are unknown.
+		return nil
+	case slices.ContainsFunc(newPods, failsByItself):
+		// The new pods would not work anyway, so the deletion would only remove the working ones.
 		return nil
 	}
 	return []string{
@@ -107,6 +116,7 @@ func (w formerWorkload) advice(successors []*corev1.Pod) []string {
 	}
 }
 
+// ownsPVCs reports whether a PVC has an owner reference to the workload, as for a StatefulSet with whenDeleted: Delete.
 func (w formerWorkload) ownsPVCs() bool {
 	isWorkload := func(owner metav1.OwnerReference) bool { return owner.UID == w.uid }
 	return slices.ContainsFunc(w.pvcs, func(pvc unstructured.Unstructured) bool {

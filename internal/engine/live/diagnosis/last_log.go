@@ -31,7 +31,9 @@ func lastLog(ctx context.Context, preferPrevious bool, read func(previous bool) 
 				return text
 			}
 		}
-		// Logs that are gone for good must leave time for the rest of the explanation.
+
+		// Only try again if both logs were lost, which is the race above. Logs that never come back must leave time
+		// for the rest of the explanation.
 		deadline, limited := ctx.Deadline()
 		hurried := limited && time.Until(deadline) < ExplainTime/2
 		if lost < 2 || attempt == logAttempts || hurried {

@@ -24,6 +24,7 @@ func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstru
 	if late, known := s.Known.BindsLate.Load(name); known {
 		return late, nil
 	}
+
 	served, err := s.Cluster.Catalog.TypeFor(ctx, storagev1.SchemeGroupVersion.WithKind("StorageClass"))
 	if err != nil {
 		return false, s.ConnectionError(err)
@@ -34,24 +35,28 @@ func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstru
 		case cluster.Forbidden:
 			return awaitsConsumer(ctx, s, live, name), nil
 		case cluster.NotFound:
+			// The class may still be created, so this answer is not remembered.
 			return false, nil
 		}
 		return false, s.ConnectionError(err)
 	}
+
 	late := class.Object["volumeBindingMode"] == string(storagev1.VolumeBindingWaitForFirstConsumer)
 	s.Known.BindsLate.Store(name, late)
 	return late, nil
 }
 
 // awaitsConsumer reports whether the events of a PVC say that it waits for a pod. It waits briefly for the first
-// event. Without any, nothing says that a volume will come, so the answer is true.
+// event. If none comes, or the events cannot be read, nothing says that a volume will come, so the answer is true.
 func awaitsConsumer(ctx context.Context, s *session.Access, pvc *unstructured.Unstructured, class string) bool {
 	ctx, cancel := context.WithTimeout(ctx, s.OperatorGrace)
 	defer cancel()
+
 	for {
 		if volume, _, _ := unstructured.NestedString(pvc.Object, "spec", "volumeName"); volume != "" {
-			return false
+			return false // The PVC has its volume.
 		}
+
 		events, err := s.ProviderCluster().List(ctx, cluster.EventType, pvc.GetNamespace(), "")
 		if err != nil {
 			return true
@@ -59,10 +64,12 @@ func awaitsConsumer(ctx context.Context, s *session.Access, pvc *unstructured.Un
 		if reasons := reasonsAbout(pvc, events); len(reasons) > 0 {
 			late := slices.Contains(reasons, string(storagev1.VolumeBindingWaitForFirstConsumer))
 			if late {
+				// Only this event proves something about the class. Another one may be about this PVC alone.
 				s.Known.BindsLate.Store(class, true)
 			}
 			return late
 		}
+
 		select {
 		case <-ctx.Done():
 			return true

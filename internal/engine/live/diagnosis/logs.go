@@ -16,11 +16,12 @@ import (
 const (
 	// pastLines is how many existing lines of a log are read.
 	pastLines = 200
-	// longestLine limits a line of a log, in bytes. A part of a line could end inside of a secret.
+	// longestLine limits a line of a log, in bytes. A longer one ends the read with an error. It is not split, because
+	// the cut could be inside a secret, which would then not be masked.
 	longestLine = 1 << 20
 )
 
-// StartedContainers returns the containers of a pod that have a log, with the number of their restarts.
+// StartedContainers returns the statuses of a pod's containers that are running or have ended, and so have a log.
 func StartedContainers(pod *corev1.Pod) []corev1.ContainerStatus {
 	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 	return slices.DeleteFunc(containers, func(c corev1.ContainerStatus) bool {
@@ -38,12 +39,16 @@ func ReadLog(
 		return err
 	}
 	defer stream.Close()
+
 	lines := bufio.NewScanner(stream)
 	lines.Buffer(nil, longestLine)
 	lines.Split(cluster.ScanLog)
+
+	// A private key spans several lines, so its mask has to remember the earlier ones.
 	var keys redact.KeyLines
 	for lines.Scan() {
 		withoutKeys := strings.TrimRight(keys.Mask(lines.Text()), "\r\n")
+		// Mask the secrets before the line is shortened, which could cut one in two.
 		line := strings.TrimRight(s.Clean(withoutKeys), " \t\n")
 		if line != "" {
 			each(clip(line))

@@ -19,9 +19,10 @@ import (
 // Needed are objects that pods need, each with the name of one such pod.
 type Needed map[object.ID]string
 
-// AskPods finds out which of the objects are named by unfinished pods that descend from the ancestors. It
-// lists the pods of each namespace once, and the owners only of pods that name one of the objects. If it
+// AskPods finds out which of the objects, such as ConfigMaps, are still named by unfinished pods that descend from the
+// ancestors. It lists the pods of each namespace once, and the owners only of pods that name one of the objects. If it
 // cannot list the owners, each pod with an owner counts. If it cannot list the pods, the answer is incomplete.
+// Both cases return an error beside the answer.
 func AskPods(
 	ctx context.Context, s *session.Access, ancestors map[object.ID]*unstructured.Unstructured, ids []object.ID,
 ) (Needed, error) {
@@ -31,36 +32,40 @@ func AskPods(
 		asked[id] = true
 		namespaces[id.Namespace] = true
 	}
+
 	needed := Needed{}
 	var failures []error
 	for _, namespace := range slices.Sorted(maps.Keys(namespaces)) {
 		pods, err := s.ProviderCluster().List(ctx, cluster.PodType, namespace, "")
 		pods = slices.DeleteFunc(pods, func(pod unstructured.Unstructured) bool { return len(needsOf(&pod, asked)) == 0 })
-		family := &Descendants{parents: map[types.UID][]types.UID{}}
+
+		descendants := &Descendants{parents: map[types.UID][]types.UID{}}
 		var owners []metav1.OwnerReference
 		for i := range pods {
-			owners = append(owners, family.addOwners(&pods[i])...)
+			owners = append(owners, descendants.addOwners(&pods[i])...)
 		}
-		readErr := family.readOwners(ctx, s.ProviderCluster(), namespace, owners)
+		readErr := descendants.readOwners(ctx, s.ProviderCluster(), namespace, owners)
+
 		failures = append(failures, err, readErr)
-		maps.Copy(needed, family.neededBy(pods, ancestors, asked, readErr != nil))
+		maps.Copy(needed, descendants.neededBy(pods, ancestors, asked, readErr != nil))
 	}
 	return needed, errors.Join(failures...)
 }
 
-// neededBy returns what those pods need that descend from one of the ancestors. With gaps in the family,
-// any pod with an owner may.
+// neededBy returns the asked objects that are named by pods which descend from one of the ancestors. If some owners
+// could not be read, any pod with an owner may descend from them, and counts.
 func (f *Descendants) neededBy(
 	pods []unstructured.Unstructured, ancestors map[object.ID]*unstructured.Unstructured,
-	asked map[object.ID]bool, gaps bool,
+	asked map[object.ID]bool, ownersUnknown bool,
 ) Needed {
 	uids := map[types.UID]bool{}
 	for _, ancestor := range ancestors {
 		uids[ancestor.GetUID()] = true
 	}
+
 	needed := Needed{}
 	for i := range pods {
-		mayDescend := gaps && len(pods[i].GetOwnerReferences()) > 0
+		mayDescend := ownersUnknown && len(pods[i].GetOwnerReferences()) > 0
 		if !mayDescend && !f.isBelowAny(pods[i].GetUID(), uids) {
 			continue
 		}

@@ -14,7 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// pendingPVCLines names the pending PVCs of a workload's unscheduled pods, which the scheduler does not.
+// pendingPVCLines names the pending PVCs of a workload's unscheduled pods, with their events. The message of the
+// scheduler does not name them.
 func pendingPVCLines(
 	ctx context.Context, s *session.Access, f *Descendants, workload *unstructured.Unstructured, pods []*corev1.Pod,
 ) []string {
@@ -27,6 +28,7 @@ func pendingPVCLines(
 				continue
 			}
 			seen[name] = true
+
 			pvc, err := s.ProviderCluster().Get(ctx, cluster.PVCType, pod.Namespace, name)
 			if err != nil || jsonvalue.MapIn(pvc.Object, "status")["phase"] != string(corev1.ClaimPending) {
 				continue
@@ -34,11 +36,15 @@ func pendingPVCLines(
 			class, _ := classOf(pvc.Object)
 			lines = append(lines, fmt.Sprintf("   PVC %s   Pending, with %s", name, classText(class)))
 			lines = append(lines, f.EventLines(pvc.GetUID(), s.Now(), lines)...)
+
+			// The user may have corrected a wrong storage class in a StatefulSet, which does not reach its existing
+			// PVCs.
 			wanted := otherClass(ctx, s, pvcTemplate(workload, volume.Name), pvc)
 			if wanted != "" {
 				lines = append(lines,
 					fmt.Sprintf(" Its template has %s, but a PVC keeps its class. This PVC has no volume yet. To recreate it, run:", wanted),
-					// Both come back under the same names, and kubectl can wait for their successors to vanish.
+					// Both come back under the same names. Without --wait=false, kubectl might wait for the new ones to
+					// vanish.
 					fmt.Sprintf("     kubectl delete pvc/%s pod/%s --namespace %s --wait=false", name, pod.Name, pod.Namespace))
 			}
 		}
@@ -52,6 +58,7 @@ func pvcName(pod *corev1.Pod, volume corev1.Volume) string {
 	case volume.PersistentVolumeClaim != nil:
 		return volume.PersistentVolumeClaim.ClaimName
 	case volume.Ephemeral != nil:
+		// This is how Kubernetes names the PVC of a generic ephemeral volume.
 		return pod.Name + "-" + volume.Name
 	}
 	return ""
@@ -70,8 +77,8 @@ func pvcTemplate(workload *unstructured.Unstructured, volume string) (found map[
 	return found
 }
 
-// otherClass describes the class of a template if a PVC is known to have another one. It is empty
-// otherwise, and for a PVC that names a volume, which may have data.
+// otherClass describes the storage class of a PVC template if its PVC is known to have another one, and can safely be
+// recreated. It is empty otherwise. template may be nil.
 func otherClass(
 	ctx context.Context, s *session.Access, template map[string]any, pvc *unstructured.Unstructured,
 ) string {
@@ -80,16 +87,18 @@ func otherClass(
 	namesVolume := jsonvalue.MapIn(pvc.Object, "spec")["volumeName"] != nil
 	switch {
 	case template == nil, has == wanted, namesVolume:
+		// A PVC that names a volume may have data, so nobody must be advised to delete it.
 		return ""
 	case isSet:
 		return classText(wanted)
 	case mayBeDefault(ctx, s, has):
+		// The template names no class, so Kubernetes has given the PVC the default one.
 		return ""
 	}
 	return "the default storage class"
 }
 
-// mayBeDefault reports whether a storage class is a default one, or cannot be read.
+// mayBeDefault reports whether a storage class is a default one, or cannot be read. One that does not exist is none.
 func mayBeDefault(ctx context.Context, s *session.Access, name string) bool {
 	served, err := s.Cluster.Catalog.TypeFor(ctx, storagev1.SchemeGroupVersion.WithKind("StorageClass"))
 	if err != nil {
@@ -99,12 +108,14 @@ func mayBeDefault(ctx context.Context, s *session.Access, name string) bool {
 	if err != nil {
 		return cluster.ReasonOf(err) != cluster.NotFound
 	}
+
 	annotations := class.GetAnnotations()
 	return annotations["storageclass.kubernetes.io/is-default-class"] == "true" ||
 		annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true"
 }
 
-// classOf returns the storage class of a PVC or a template, and whether it names one.
+// classOf returns the storage class of a PVC or a template, and whether it names one. As in Kubernetes, the old
+// annotation wins over the field.
 func classOf(pvc map[string]any) (class string, isSet bool) {
 	class, isSet, _ = unstructured.NestedString(pvc, "metadata", "annotations", corev1.BetaStorageClassAnnotation)
 	if !isSet {

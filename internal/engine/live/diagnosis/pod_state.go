@@ -8,9 +8,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
-// ownStateText says what the containers of a pod do not explain; empty if there is nothing. When a node dies,
-// Kubernetes changes only the condition Ready of its pods, so their containers still look ready.
+// ownStateText describes a problem of a pod as a whole; empty if there is none, or if the lines about its containers
+// and its scheduling explain it. clean masks the secrets in a text.
 func ownStateText(pod *corev1.Pod, clean func(string) string) string {
+	// The order matters: a terminating pod can still be ready, and a reason such as Evicted explains why the
+	// containers have ended. The phase only counts if nothing else explains the pod.
 	switch {
 	case pod.DeletionTimestamp != nil:
 		return "terminating"
@@ -25,6 +27,7 @@ func ownStateText(pod *corev1.Pod, clean func(string) string) string {
 	case pod.Status.Phase == corev1.PodPending:
 		return "Pending, its node has not started it"
 	case pod.Status.Phase == corev1.PodRunning:
+		// When a node dies, Kubernetes changes only the condition Ready of its pods. Their containers still look ready.
 		return unreadyText(pod, clean)
 	case pod.Status.Phase == corev1.PodSucceeded:
 		return ""
@@ -49,7 +52,8 @@ func isHeldUp(pod *corev1.Pod) bool {
 	return refused || slices.ContainsFunc(containers, func(container corev1.ContainerStatus) bool { return !container.Ready })
 }
 
-// heldUpFirst keeps the many pods of a dead node from pushing a crashing one out of a message.
+// heldUpFirst puts those pods first that the scheduler or a container holds up, unless they are terminating. Otherwise
+// the many pods of a dead node could push a crashing one out of a message.
 func heldUpFirst(pods []*corev1.Pod) []*corev1.Pod {
 	var first, rest []*corev1.Pod
 	for _, pod := range pods {
@@ -62,7 +66,8 @@ func heldUpFirst(pods []*corev1.Pod) []*corev1.Pod {
 	return append(first, rest...)
 }
 
-// podOnNode returns the name of a pod, with its node if it has one.
+// podOnNode returns the name of a pod, with its node if it has one. For an unscheduled pod of a DaemonSet, that is the
+// node which it waits for.
 func podOnNode(pod *corev1.Pod) string {
 	if pod.Spec.NodeName == "" {
 		return podName(pod)

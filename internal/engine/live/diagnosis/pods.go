@@ -28,7 +28,7 @@ const (
 	ExplainTime = 5 * time.Second
 )
 
-// HasFailed reports whether an object has failed permanently.
+// HasFailed reports whether an object has failed permanently. live may be nil.
 func HasFailed(live *unstructured.Unstructured) bool {
 	return live != nil && status.Of(live, status.Hints{}).State == status.Failed
 }
@@ -38,15 +38,18 @@ func ConditionLines(obj *unstructured.Unstructured) []string {
 	if obj == nil {
 		return nil
 	}
+
 	var lines []string
 	for _, condition := range status.Conditions(obj) {
 		good := condition.Status == "True"
 		if condition.Type == string(appsv1.DeploymentReplicaFailure) {
+			// This condition reports a problem when it is true.
 			good = !good
 		}
 		if good || condition.Message == "" {
 			continue
 		}
+
 		// The conditions of Argo CD have only a type and a message.
 		line := "   Condition " + condition.Type
 		if condition.Status != "" {
@@ -64,11 +67,12 @@ func ConditionLines(obj *unstructured.Unstructured) []string {
 // of their logs. quoted reports whether the lines contain a log.
 func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (lines []string, quoted bool) {
 	if s.HidesLogs() {
-		// The last message of a container can be the end of its log.
+		// The termination message of a container can be the end of its log, so it is hidden, too.
 		hideMessage := func(string) string { return "message hidden" }
 		noLog := func(*corev1.Pod, podLine) string { return "" }
 		return describePods(pods, hideMessage, noLog)
 	}
+
 	return describePods(pods, s.Clean, func(pod *corev1.Pod, line podLine) string {
 		return lastLog(ctx, line.Previous, func(previous bool) (string, error) {
 			return s.ProviderCluster().PodLog(ctx, pod.Namespace, pod.Name, line.Container, previous, logLines)
@@ -76,7 +80,8 @@ func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (l
 	})
 }
 
-// describePods does the work of [DescribePods]. clean masks the secrets in a text.
+// describePods does the work of [DescribePods]. clean masks the secrets in a text, and logOf returns the end of the log
+// of a line's container.
 func describePods(
 	pods []*corev1.Pod, clean func(string) string, logOf func(*corev1.Pod, podLine) string,
 ) (lines []string, quoted bool) {
@@ -89,8 +94,9 @@ func describePods(
 		}
 		troubled++
 		if troubled > podLimit {
-			continue
+			continue // The last line only counts these pods.
 		}
+
 		for _, line := range about {
 			lines = append(lines, line.Text)
 			if line.Container == "" || logs == logLimit {
@@ -115,19 +121,24 @@ func podLines(pod *corev1.Pod, clean func(string) string) []podLine {
 	if text := ownStateText(pod, clean); text != "" {
 		lines = append(lines, podLine{Text: fmt.Sprintf("   Pod %s   %s", podOnNode(pod), text)})
 	}
+
 	for i, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		isInit := i < len(pod.Status.InitContainerStatuses)
 		text := containerText(container, roleOf(pod, isInit), clean)
 		if text == "" {
 			continue
 		}
+
 		line := podLine{Text: fmt.Sprintf("   Pod %s   container %s: %s", podName(pod), container.Name, text)}
+		// After a restart, the log of the run that has ended says why. A container that still waits for its first run
+		// has no log.
 		line.Previous = container.State.Terminated == nil && container.LastTerminationState.Terminated != nil
 		if container.State.Waiting == nil || line.Previous {
 			line.Container = container.Name
 		}
 		lines = append(lines, line)
 	}
+
 	if why, refused := unscheduled(pod); refused {
 		lines = append(lines, podLine{Text: fmt.Sprintf("   Pod %s   not scheduled: %s", podName(pod), why)})
 	}
@@ -175,6 +186,8 @@ const (
 	preparation
 )
 
+// roleOf returns what is expected of a container of a pod. A pod that is not always restarted, as that of a Job, is
+// meant to end.
 func roleOf(pod *corev1.Pod, isInit bool) role {
 	switch {
 	case isInit:
@@ -191,6 +204,9 @@ func containerText(container corev1.ContainerStatus, as role, clean func(string)
 	waiting := container.State.Waiting
 	ended := container.State.Terminated
 	last := container.LastTerminationState.Terminated
+
+	// A server that ends is a problem even with the exit code 0. For a container that waits, how it has last ended
+	// says more than the message of CrashLoopBackOff.
 	switch {
 	case ended != nil && ended.ExitCode == 0 && as != server:
 		return ""
@@ -208,8 +224,8 @@ func containerText(container corev1.ContainerStatus, as role, clean func(string)
 	return ""
 }
 
-// runningText describes a running container. One that has ended before counts even if it is ready,
-// because a container without a readiness probe is ready between its crashes.
+// runningText describes a running container; empty if there is no problem. One that has ended before counts even if it
+// is ready, because a container without a readiness probe is ready between its crashes. A task counts until it ends.
 func runningText(container corev1.ContainerStatus, as role, clean func(string) string) string {
 	text := "running"
 	if !container.Ready {
@@ -256,7 +272,8 @@ func remark(text string) string {
 	return " (" + clip(text) + ")"
 }
 
-// withImage adds the name of the image to a message about an image.
+// withImage adds the name of the image to the message of a waiting container, if its reason is about the image, such
+// as ErrImagePull, and the message lacks the name.
 func withImage(container corev1.ContainerStatus, message string) string {
 	if strings.Contains(container.State.Waiting.Reason, "Image") && !strings.Contains(message, container.Image) {
 		return container.Image + ": " + message
@@ -264,7 +281,8 @@ func withImage(container corev1.ContainerStatus, message string) string {
 	return message
 }
 
-// indented returns the lines of a log as a message quotes them.
+// indented returns the lines of a log as a message quotes them: without private keys and secrets, shortened, and
+// indented.
 func indented(log string, clean func(string) string) []string {
 	var lines []string
 	for line := range strings.Lines(redact.WithoutKeyLines(log)) {
@@ -276,7 +294,7 @@ func indented(log string, clean func(string) string) []string {
 	return lines
 }
 
-// clip shortens a line to lineLimit characters.
+// clip makes one line of valid UTF-8 from a text, and shortens it to lineLimit characters.
 func clip(line string) string {
 	line = strings.ToValidUTF8(strings.ReplaceAll(line, "\n", " "), "?")
 	if utf8.RuneCountInString(line) <= lineLimit {

@@ -14,6 +14,7 @@ import (
 func RemainingPods(workload object.ID, pods []*corev1.Pod) []*corev1.Pod {
 	return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
 		isLeftover := hasEnded(pod) && pod.DeletionTimestamp == nil
+		// Without a UID, OwnsPod compares the name of the workload.
 		return isLeftover || !object.OwnsPod(workload, "", pod)
 	})
 }

@@ -13,7 +13,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// ListPods reads the pods of a namespace that match a label selector, as the provider's own user.
+// ListPods reads the pods of a namespace that match a label selector, as the provider's own user, and not as an
+// impersonated service account. It leaves out a pod that cannot be decoded.
 func ListPods(ctx context.Context, s *session.Access, namespace, selector string) ([]*corev1.Pod, error) {
 	items, err := s.ProviderCluster().List(ctx, cluster.PodType, namespace, selector)
 	var pods []*corev1.Pod
@@ -37,6 +38,7 @@ func SelectorOf(workload *unstructured.Unstructured) string {
 		}
 		return labels.Set(plain).String()
 	}
+
 	content, _, _ := unstructured.NestedMap(workload.Object, "spec", "selector")
 	var written metav1.LabelSelector
 	if runtime.DefaultUnstructuredConverter.FromUnstructured(content, &written) != nil {

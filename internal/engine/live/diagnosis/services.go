@@ -13,8 +13,11 @@ import (
 // the past tense, because a rollback may follow.
 func (f *Descendants) serviceLines(u Unready) (lines []string) {
 	if !f.knowsPods || u.Live == nil {
+		// Without the list of pods, every Service would look down.
 		return nil
 	}
+
+	// The template counts, too, because the workload may have no pod at all.
 	var own, ready []traffic.Pod
 	if traffic.IsWorkload(u.ID) {
 		own = append(own, traffic.TemplateOf(u.ID, u.Live.Object))
@@ -22,16 +25,20 @@ func (f *Descendants) serviceLines(u Unready) (lines []string) {
 	for _, pod := range f.PodsOf(u.UID) {
 		own = append(own, traffic.PodOf(pod))
 	}
+	// Any pod of the namespace can serve, such as one of the former revision.
 	for _, pod := range f.pods {
 		if traffic.IsReady(pod) {
 			ready = append(ready, traffic.PodOf(pod))
 		}
 	}
+
 	for _, service := range u.Services {
+		// Readiness does not tell whether a Service is down if it also sends traffic to unready pods, or is headless.
 		servesUnready := jsonvalue.At(service.Object, "spec", "publishNotReadyAddresses") == true
 		if service.GetNamespace() != u.ID.Namespace || traffic.IsHeadless(service.Object) || servesUnready {
 			continue
 		}
+
 		routes := traffic.RoutesOf(service.Object)
 		selects := slices.ContainsFunc(routes, func(route traffic.Route) bool { return route.AnyPort().Reaches(own...) })
 		serves := slices.ContainsFunc(routes, func(route traffic.Route) bool { return route.Reaches(ready...) })

@@ -35,6 +35,7 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	if !MayHaveAdditions(s, live) {
 		return nil, nil
 	}
+
 	managed, err := fieldsOfControllers(s, live)
 	if err != nil {
 		return nil, err
@@ -50,27 +51,37 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	if err != nil {
 		return nil, err
 	}
+
 	var all []fields.Addition
 	for path := range p.Fields.Intersection(managed).All() {
+		// This rule does not cover the metadata and the status. An addition to a pod template can run code, so it is
+		// drift.
 		if cluster.IsBookkeeping(path) || fields.DescribesPods(live.Object, path) {
 			continue
 		}
-		whole, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
+
+		// The value as it was applied, the same without the empty keys that a controller has omitted, and as it is now.
+		applied, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
 		was, _ := fields.At(remaining, path)
 		is, _ := fields.At(live.Object, path)
+
 		entries, intact := fields.Additions(was, is)
-		addition := fields.Addition{Path: path.Copy(), Applied: whole, Entries: entries, Contested: !intact}
+		addition := fields.Addition{Path: path.Copy(), Applied: applied, Entries: entries, Contested: !intact}
 		if !intact {
+			// An applied entry is missing or has changed, so the other entries may be part of that edit.
 			addition.Entries = nil
 		} else if fromArgoCDServer.Has(path) {
-			addition.Entries, addition.AppendedByHand = fields.WithoutAppended(whole, entries)
+			// The web page of Argo CD writes what people enter, so a list entry from there is an edit.
+			addition.Entries, addition.AppendedByHand = fields.WithoutAppended(applied, entries)
 			addition.Contested = addition.AppendedByHand
 		}
+		// In a custom resource, a controller may also add keys to the user's list items, such as a weight to a route.
 		if toleratesWriteBack(live.GroupVersionKind().GroupKind()) && !isStrict(live.Object, path) {
 			addition.Keys = fields.KeysInItems(was, is)
 		}
+
 		extended := addition.Entries != nil || addition.AppendedByHand || !addition.Keys.IsEmpty()
-		hasOmittedKeys := !reflect.DeepEqual(was, whole)
+		hasOmittedKeys := !reflect.DeepEqual(was, applied)
 		if extended || hasOmittedKeys {
 			all = append(all, addition)
 		}
@@ -78,12 +89,14 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	return all, nil
 }
 
-// appendedByHand returns the values with list entries that people have appended in Argo CD.
+// appendedByHand returns the values with list entries that people have appended in the web page or the CLI of Argo CD,
+// such as a role of an AppProject.
 func (p *Projection) appendedByHand(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
 	appended := fieldpath.NewSet()
 	if !slices.ContainsFunc(live.GetManagedFields(), fieldmanager.IsArgoCDServer) {
 		return appended, nil
 	}
+
 	additions, err := p.Additions(s, live)
 	for _, addition := range additions {
 		if addition.AppendedByHand {
@@ -100,51 +113,61 @@ func (p *Projection) IgnoredAdditions(live *unstructured.Unstructured, patterns 
 	if len(pointers) == 0 {
 		return nil
 	}
+
+	// In a copy of the live object, mark each ignored value.
 	masked := live.DeepCopy().Object
 	for _, pointer := range pointers {
 		jsonvalue.SetValueAt(masked, pointer, fields.IgnoredMask)
 	}
+
 	var all []fields.Addition
 	for path := range p.Fields.All() {
-		asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
-		rest, exists := fields.At(masked, path)
-		content, isMap := asked.(map[string]any)
+		applied, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
+		maskedValue, exists := fields.At(masked, path)
+		content, isMap := applied.(map[string]any)
 		isEmptyMap := isMap && len(content) == 0
-		if !exists || rest == fields.IgnoredMask || isEmptyMap {
-			continue // These are fields of their own, which [Projection.Select] finds.
+		if !exists || maskedValue == fields.IgnoredMask || isEmptyMap {
+			// A missing value has no keys. A value that is ignored as a whole is a field of its own, and so are the
+			// entries of an applied empty map, such as "annotations: {}". [Projection.Select] finds those.
+			continue
 		}
+
 		is, _ := fields.At(live.Object, path)
-		keys := fields.IgnoredKeys(rest, is)
-		if !keys.IsEmpty() && !reflect.DeepEqual(keys.AddTo(asked), asked) {
+		keys := fields.IgnoredKeys(maskedValue, is)
+		// An ignored key that the applied value already has is no addition.
+		if !keys.IsEmpty() && !reflect.DeepEqual(keys.AddTo(applied), applied) {
 			all = append(all, fields.Addition{Path: path.Copy(), Keys: keys})
 		}
 	}
 	return all
 }
 
-// fieldsOfControllers returns the values that controllers manage, and no tool does.
+// fieldsOfControllers returns the values that controllers manage. It leaves out those that they share with anybody but
+// the provider, such as kubectl or Helm, because such a value may be an edit.
 func fieldsOfControllers(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
-	var controllers, tools []metav1.ManagedFieldsEntry
+	var controllers, others []metav1.ManagedFieldsEntry
 	for _, entry := range live.GetManagedFields() {
 		if s.Managers().IsController(entry) {
 			controllers = append(controllers, entry)
 		} else if entry.Manager != s.Options.FieldManager {
-			tools = append(tools, entry)
+			others = append(others, entry)
 		}
 	}
+
 	managed, err := cluster.FieldsOf(controllers...)
 	if err != nil {
 		return nil, err
 	}
-	edited, err := cluster.FieldsOf(tools...)
+	edited, err := cluster.FieldsOf(others...)
 	if err != nil {
 		return nil, err
 	}
 	return managed.Leaves().Difference(edited), nil
 }
 
-// toleratesAdditions reports whether a kind neither grants access nor runs code. The names also cover the
-// policies and roles of network plugins and meshes.
+// toleratesAdditions reports whether controllers may add entries to the objects of a kind. They may not if the kind
+// grants access, runs pods, or is that of CRDs. The suffixes also cover the policies and roles of network plugins
+// and meshes.
 func toleratesAdditions(kind schema.GroupKind) bool {
 	suffixes := []string{"Role", "RoleBinding", "NetworkPolicy", "AuthorizationPolicy"}
 	grants := slices.ContainsFunc(suffixes, func(suffix string) bool {

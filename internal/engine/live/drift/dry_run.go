@@ -16,16 +16,18 @@ import (
 func DryRunApply(
 	ctx context.Context, s *session.Access, served object.Type, obj, live *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
+	// With the UID, the request fails if the live object has been replaced in the meantime.
 	obj.SetUID(live.GetUID())
 	predicted, err := s.Cluster.Apply(ctx, served, obj, cluster.DryRun)
 	if cluster.IsRemovedVersion(err) {
+		// The managedFields of the object name an API version that its CRD no longer has.
 		return dryRunMerged(ctx, s, served, obj, live)
 	}
 	return predicted, err
 }
 
-// dryRunMerged merges an object into the live one, and tries the result as a PUT. The API server
-// cannot merge until the apply has called [cluster.RenewVersions].
+// dryRunMerged imitates a server-side apply: it merges an object into the live one, and tries the result as a PUT.
+// The API server cannot merge until the apply has called [cluster.RenewVersions].
 func dryRunMerged(
 	ctx context.Context, s *session.Access, served object.Type, obj, live *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
@@ -37,6 +39,8 @@ func dryRunMerged(
 	if err != nil {
 		return nil, err
 	}
+
+	// An apply removes the fields that the provider manages, and that the manifest no longer has.
 	dropped := fields.Filter(own, func(path fieldpath.Path) bool { return !fields.Reaches(projected.Fields, path) })
 	merged, err := projected.Live.RemoveItems(dropped).Merge(projected.Applied)
 	if err != nil {
@@ -46,6 +50,7 @@ func dryRunMerged(
 	if err != nil {
 		return nil, err
 	}
+
 	return DryRunReplace(ctx, s, served, cluster.ForPut(&unstructured.Unstructured{Object: content}, live))
 }
 
@@ -60,6 +65,9 @@ func DryRunReplace(
 		if cluster.ReasonOf(err) != cluster.Conflict || attempt == cluster.ConflictAttempts {
 			return predicted, err
 		}
+
+		// Somebody has written the object since it was read. Try again with its current resource version,
+		// unless it cannot be read, or is another object by now.
 		live, readErr := s.Cluster.Get(ctx, served, put.GetNamespace(), put.GetName())
 		if readErr != nil || live.GetUID() != put.GetUID() {
 			return nil, err
@@ -68,9 +76,11 @@ func DryRunReplace(
 	}
 }
 
-// RetryAsReplace repeats a refused dry-run of an apply as a PUT. The real apply first takes
-// over fields of other managers. Without this, an apply can give an invalid object, for example
-// with a port that kubectl has changed beside the original one.
+// RetryAsReplace repeats the dry run of an apply as a PUT, if the API server has refused it as invalid. If that fails,
+// too, it returns the first error.
+//
+// The real apply first takes over the fields of other managers, which a dry run cannot do. So only the dry run may give
+// an invalid object, for example with a port that kubectl has changed beside the original one.
 func RetryAsReplace(
 	ctx context.Context, s *session.Access, served object.Type, obj, live *unstructured.Unstructured, refused error,
 ) (*unstructured.Unstructured, error) {

@@ -27,14 +27,17 @@ type Edit struct {
 	Before *unstructured.Unstructured
 }
 
-// EditSince returns the edit of the live object since the answer to its write; nil if there is none. That answer
-// already has the changes of admission. What controllers have written is no edit, because they respell values.
+// EditSince returns what people or tools have done to the live object since the provider has written it; nil if
+// nothing. written is the API server's answer to that write, so it already has the changes of admission. What
+// controllers have written is no edit, because they respell values.
 func (c Comparison) EditSince(
 	ctx context.Context, s *session.Access, written *unstructured.Unstructured,
 ) (*Edit, error) {
-	if reflect.DeepEqual(compared(c.Planned, written.Object, nil), compared(c.Planned, c.Live.Object, nil)) {
+	if reflect.DeepEqual(comparablePart(c.Planned, written.Object, nil), comparablePart(c.Planned, c.Live.Object, nil)) {
+		// Only what no manifest has is different, such as the status. That usual case needs no schema.
 		return nil, nil
 	}
+
 	projected, err := c.projectSince(ctx, s, written)
 	if err != nil {
 		return nil, err
@@ -43,6 +46,8 @@ func (c Comparison) EditSince(
 	if err != nil {
 		return nil, err
 	}
+
+	// A removed field has no manager. It is an edit, unless a controller has only dropped an empty value.
 	edit := &Edit{
 		Before: written,
 		Fields: fields.Filter(changed, func(path fieldpath.Path) bool {
@@ -50,6 +55,8 @@ func (c Comparison) EditSince(
 			return !exists && !projected.isOmittedSince(s, written, c.Live, path)
 		}),
 	}
+
+	// Any other changed field is an edit if a person or a tool manages it now.
 	for _, entry := range c.Live.GetManagedFields() {
 		if !isEditor(s, c.Live, entry) {
 			continue
@@ -64,6 +71,7 @@ func (c Comparison) EditSince(
 			edit.Managers = jsonvalue.Union(edit.Managers, []string{entry.Manager})
 		}
 	}
+
 	if edit.Fields.Empty() {
 		return nil, nil
 	}
@@ -74,7 +82,8 @@ func (c Comparison) EditSince(
 func (c Comparison) projectSince(
 	ctx context.Context, s *session.Access, written *unstructured.Unstructured,
 ) (*Projection, error) {
-	// The earlier state has the values behind the masks, and the live one those that are ignored.
+	// The plan has masks in place of secrets. The written object has the applied values, so that an edit of a secret
+	// shows. The fields in ignore_fields get their live values instead, so that they never differ.
 	applied := fields.Fill(c.Planned, written.Object, c.Item.Ignored)
 	for _, pointer := range c.Item.Ignored {
 		value, _ := jsonvalue.ValueAt(c.Live.Object, pointer)
@@ -83,7 +92,7 @@ func (c Comparison) projectSince(
 	return Project(ctx, s, applied, c.Live.Object)
 }
 
-// changedSince returns the applied fields that differ from an earlier state, and that a refresh would compare.
+// changedSince returns the applied fields that differ from the written object, and that a refresh would compare.
 func (c Comparison) changedSince(
 	ctx context.Context, s *session.Access, projected *Projection, written *unstructured.Unstructured,
 ) (*fieldpath.Set, error) {
@@ -91,6 +100,7 @@ func (c Comparison) changedSince(
 	if err != nil {
 		return nil, err
 	}
+
 	withoutIgnored := func(obj *unstructured.Unstructured) any {
 		return jsonvalue.Without(obj.Object, c.Item.IgnoredPatterns)
 	}
@@ -99,10 +109,13 @@ func (c Comparison) changedSince(
 	return fields.Filter(unexpected.Leaves(), func(path fieldpath.Path) bool {
 		was, _ := fields.At(before, path)
 		is, _ := fields.At(after, path)
+		// If a list now has two items with the same key, such as two variables with one name, the path only finds one.
 		return !reflect.DeepEqual(was, is) || fields.IsAmbiguous(c.Live.Object, path)
 	}), nil
 }
 
+// isEditor reports whether a field manager writes what people want: a deployment tool such as Helm, a client such as
+// kubectl, or the web page of Argo CD. A write of the status edits no applied field.
 func isEditor(s *session.Access, live *unstructured.Unstructured, entry metav1.ManagedFieldsEntry) bool {
 	role := s.Managers().Among(live.GetManagedFields(), entry)
 	edits := role == fieldmanager.Tool || role == fieldmanager.Client || fieldmanager.IsArgoCDServer(entry)
@@ -116,14 +129,20 @@ func (p *Projection) isOmittedSince(
 ) bool {
 	kind := live.GroupVersionKind().GroupKind()
 	if object.IsBuiltin(kind.Group) {
+		// The API server has already dropped the empty values of a built-in kind in its answer to the write.
 		return false
 	}
+
 	if was, _ := fields.At(written.Object, path); was == false {
+		// Controllers leave a false in a field without a schema, such as the values of a HelmRelease. So a
+		// person has removed it, unless a controller has rewritten that field.
 		within, keeps := p.keepsFalse(live, patternOf(path))
 		if keeps && !isRewritten(s, written.Object, live, within) {
 			return false
 		}
 	}
+
+	// The field may have left together with the maps around it. Judge the outermost value that is missing.
 	for len(path) > 1 {
 		if _, exists := fields.At(live.Object, path[:len(path)-1]); exists {
 			break
@@ -131,15 +150,21 @@ func (p *Projection) isOmittedSince(
 		path = path[:len(path)-1]
 	}
 	value, _ := fields.At(written.Object, path)
+
+	// Find the controllers that have written since, which has changed their entries in managedFields.
 	writers := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		isController := s.Managers().Among(live.GetManagedFields(), entry) == fieldmanager.Other
 		isSameEntry := func(former metav1.ManagedFieldsEntry) bool { return reflect.DeepEqual(former, entry) }
 		return !isController || slices.ContainsFunc(written.GetManagedFields(), isSameEntry)
 	})
 	if fields.IsZero(value) {
-		// A controller that only drops values leaves no other trace than its status.
+		// For false, "" and [], any write will do: a controller that only drops values leaves no other trace than
+		// its status. But an empty label is a label like any other, and is not omissible.
 		return len(writers) > 0 && fields.IsOmissible(lastName(path[:len(path)-1]), value)
 	}
+
+	// For a 0, or a map of empty values, a controller must have written more than the status. The value gets its
+	// name, because some maps turn a feature on just by existing, such as "automated: {}" in Argo CD.
 	wroteObject := slices.ContainsFunc(writers, func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Subresource == ""
 	})

@@ -53,15 +53,17 @@ var filledFields = map[string][]filledField{
 // rolloutRevision counts the rollouts of a Deployment. A manifest has it if it was exported from a cluster.
 const rolloutRevision = "/metadata/annotations/deployment.kubernetes.io~1revision"
 
+// always is the [filledField.stays] of a field whose live value wins in any case.
 func always(map[string]any, fieldpath.Path, *unstructured.Unstructured) bool { return true }
 
+// isUnset reports whether a manifest lacks a field, or sets it to null.
 func isUnset(manifest map[string]any, at fieldpath.Path, _ *unstructured.Unstructured) bool {
 	value, _ := fields.At(manifest, at)
 	return value == nil
 }
 
-// isPlaceholder reports whether a manifest leaves a field blank in a map that it has. "Cg==" is a
-// line break, which generators of manifests write as a CA bundle.
+// isPlaceholder reports whether a manifest leaves a field blank in a map that it has, and the live object has another
+// value. "Cg==" is a line break in base64, which generators of manifests write as a CA bundle.
 func isPlaceholder(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
 	parent, _ := fields.At(manifest, at[:len(at)-1])
 	value, _ := fields.At(manifest, at)
@@ -70,17 +72,20 @@ func isPlaceholder(manifest map[string]any, at fieldpath.Path, live *unstructure
 	return parent != nil && value != filled && blank
 }
 
+// isAggregated reports whether a ClusterRole gets its rules from other ClusterRoles.
 func isAggregated(manifest map[string]any, _ fieldpath.Path, _ *unstructured.Unstructured) bool {
 	return manifest["aggregationRule"] != nil
 }
 
+// isLarger reports whether a live volume is larger than its manifest says. It cannot shrink again.
 func isLarger(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
 	value, _ := fields.At(manifest, at)
 	size, _ := fields.At(live.Object, at)
 	return object.CompareSizes(size, value) > 0
 }
 
-// isClosedByIstio reports whether istiod has set a failure policy to Fail, as it does once its webhook works.
+// isClosedByIstio reports whether istiod has set the failure policy of one of the manifest's webhooks to Fail, as it
+// does once that webhook works. Its field manager is pilot-discovery.
 func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
 	webhook, _ := fields.At(manifest, at[:len(at)-1])
 	policy, _ := fields.At(live.Object, at)
@@ -98,8 +103,10 @@ func Filled(
 ) (*fieldpath.Set, []string, error) {
 	isInLive := func(f filledField) bool { return len(jsonvalue.Expand(live.Object, f.pattern)) > 0 }
 	if !slices.ContainsFunc(filledFieldsOf(manifest, live), isInLive) {
+		// Most objects have no such field, and need no schema.
 		return fieldpath.NewSet(), nil, nil
 	}
+
 	ours, err := OwnFields(s, live)
 	if err != nil {
 		return nil, nil, err
@@ -111,6 +118,7 @@ func Filled(
 	return projected.filled(manifest, live, ours)
 }
 
+// filledFieldsOf returns the fields that the cluster may fill in for an object.
 func filledFieldsOf(manifest map[string]any, live *unstructured.Unstructured) []filledField {
 	kind := live.GroupVersionKind().GroupKind().String()
 	// Every live Deployment has a revision, so an entry in filledFields would cost each of them a projection.
@@ -120,12 +128,13 @@ func filledFieldsOf(manifest map[string]any, live *unstructured.Unstructured) []
 	return filledFields[kind]
 }
 
+// filled does the work of [Filled]. ours are the fields that the provider manages.
 func (p *Projection) filled(
 	manifest map[string]any, live *unstructured.Unstructured, ours *fieldpath.Set,
 ) (all *fieldpath.Set, pointers []string, _ error) {
 	all = fieldpath.NewSet()
 	for _, field := range filledFieldsOf(manifest, live) {
-		found, err := p.without(p.Live, []string{field.pattern})
+		found, err := p.leavesMatching(p.Live, []string{field.pattern})
 		if err != nil {
 			return nil, nil, err
 		}
@@ -133,9 +142,11 @@ func (p *Projection) filled(
 			return !ours.Has(path) && field.stays(manifest, path, live)
 		})
 		all = all.Union(found)
-		// An item can have another index in the manifest.
+
+		// Find the same fields in the manifest. A list item, such as a webhook, can have another index there, so
+		// compare the paths, which identify it by its key.
 		for _, pointer := range jsonvalue.Expand(manifest, field.pattern) {
-			asked, err := p.without(p.Applied, []string{pointer})
+			asked, err := p.leavesMatching(p.Applied, []string{pointer})
 			if err != nil {
 				return nil, nil, err
 			}

@@ -47,12 +47,15 @@ func Project(ctx context.Context, s *session.Access, applied, live map[string]an
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
+
 	if known {
 		if made, err := projectWith(converter, appliedObj, liveObj); err == nil {
 			return made, nil
 		}
 		// The schema is too old for the type or a field, or there are duplicate list keys.
 	}
+
+	// Without a schema that fits, deduce one from the objects.
 	made, err := projectWith(managedfields.NewDeducedTypeConverter(), appliedObj, liveObj)
 	if err == nil {
 		made.deduced = true
@@ -61,7 +64,8 @@ func Project(ctx context.Context, s *session.Access, applied, live map[string]an
 	return made, err
 }
 
-// PrefetchSchemas starts to read the schemas that [Project] needs for the objects of an inventory.
+// PrefetchSchemas starts to read the schemas that [Project] needs for the objects of an inventory. It does not wait
+// for them, and ignores errors.
 func PrefetchSchemas(ctx context.Context, s *session.Access, items []record.Item) {
 	seen := map[schema.GroupVersion]bool{}
 	for _, item := range items {
@@ -73,11 +77,14 @@ func PrefetchSchemas(ctx context.Context, s *session.Access, items []record.Item
 	}
 }
 
+// projectWith is [Project] with a given schema. It fails if one of the objects does not fit that.
 func projectWith(converter managedfields.TypeConverter, applied, live *unstructured.Unstructured) (*Projection, error) {
 	if applied.GetAPIVersion() != live.GetAPIVersion() {
+		// The live object was read in another API version. Values of different versions cannot be compared.
 		applied = applied.DeepCopy()
 		applied.SetAPIVersion(live.GetAPIVersion())
 	}
+
 	// Applied items with the same key are an error here. Such objects are compared by whole lists.
 	typedApplied, err := converter.ObjectToTyped(applied)
 	if err != nil {
@@ -91,6 +98,7 @@ func projectWith(converter managedfields.TypeConverter, applied, live *unstructu
 	if err != nil {
 		return nil, err
 	}
+
 	return &Projection{
 		Applied:   typedApplied,
 		Live:      typedLive,
@@ -134,15 +142,17 @@ func (p *Projection) changedByOthers(s *session.Access, live *unstructured.Unstr
 	if err != nil {
 		return nil, err
 	}
+
 	differing := comparison.Added.Union(comparison.Modified).Union(comparison.Removed)
 	return fields.Filter(differing.Difference(own.Leaves()), func(path fieldpath.Path) bool {
 		asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
-		return asked != nil && !p.onlyGainedEntries(path) // The others are defaults.
+		// A value that the manifest does not set is a default.
+		return asked != nil && !p.onlyGainedEntries(path)
 	}), nil
 }
 
 // onlyGainedEntries reports whether an applied empty map, as in "annotations: {}", has only gained entries. That is not
-// drift. An atomic map, such as a selector, is one value, and keeps its entries when it is reduced.
+// drift, unless the map is atomic, such as a selector.
 func (p *Projection) onlyGainedEntries(path fieldpath.Path) bool {
 	asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
 	live, _ := fields.At(p.Live.AsValue().Unstructured(), path)
@@ -152,19 +162,24 @@ func (p *Projection) onlyGainedEntries(path fieldpath.Path) bool {
 	if !wasEmptyMap || len(entries) == 0 {
 		return false
 	}
+
+	// The entries of an ordinary map are fields of their own, which the reduction removes. An atomic map keeps them.
 	reduced, _ := fields.At(p.reduced(p.Live).AsValue().Unstructured(), path)
 	return reduced == nil
 }
 
 // withLive returns the applied object with the live values of the given fields. A list that has
 // several live items with the same key cannot be merged item by item, and is taken as a whole.
-func (p *Projection) withLive(owned *fieldpath.Set) (map[string]any, error) {
-	lists, err := p.repeating()
+func (p *Projection) withLive(differing *fieldpath.Set) (map[string]any, error) {
+	lists, err := p.listsWithDuplicates()
 	if err != nil || len(lists) == 0 {
-		return p.Replace(owned, owned)
+		// This is the usual case. After an error, Replace fails in the same way.
+		return p.Replace(differing, differing)
 	}
+
+	// First merge the fields outside of these lists.
 	rest := fieldpath.NewSet()
-	owned.Iterate(func(path fieldpath.Path) {
+	differing.Iterate(func(path fieldpath.Path) {
 		isAbove := func(list fieldpath.Path) bool { return len(path) > len(list) && path[:len(list)].Equals(list) }
 		if !slices.ContainsFunc(lists, isAbove) {
 			rest.Insert(path.Copy())
@@ -174,6 +189,8 @@ func (p *Projection) withLive(owned *fieldpath.Set) (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	// Then copy the live lists, unless the applied object has nothing in them.
 	live := p.reduced(p.Live).AsValue().Unstructured()
 	for _, list := range lists {
 		items, applied := fields.At(live, list)
@@ -185,16 +202,17 @@ func (p *Projection) withLive(owned *fieldpath.Set) (map[string]any, error) {
 	return content, nil
 }
 
-// repeating returns the live lists that have several items with the same key. Updates allow this,
+// listsWithDuplicates returns the live lists that have several items with the same key. Updates allow this,
 // server-side apply does not.
-func (p *Projection) repeating() ([]fieldpath.Path, error) {
+func (p *Projection) listsWithDuplicates() ([]fieldpath.Path, error) {
 	all, err := p.Live.ToFieldSet()
 	if err != nil {
 		return nil, err
 	}
+
 	var lists []fieldpath.Path
 	all.Leaves().Iterate(func(path fieldpath.Path) {
-		// The set contains such items without their fields.
+		// Such an item is a leaf of the set, which lacks its fields. Any other item has at least its key below it.
 		list := path[:len(path)-1]
 		isItemWithKey := path[len(path)-1].Key != nil
 		isNamedList := len(list) > 0 && list[len(list)-1].FieldName != nil
@@ -208,41 +226,46 @@ func (p *Projection) repeating() ([]fieldpath.Path, error) {
 // asLive returns the live values of all applied fields.
 func (p *Projection) asLive() (map[string]any, error) { return contentOf(p.reduced(p.Live)) }
 
-// Replace returns the applied object without some fields, and with the live values of others.
+// Replace returns the applied object without the fields of the first set, and with the live values of the second.
 func (p *Projection) Replace(without, fields *fieldpath.Set) (map[string]any, error) {
-	there, err := p.Live.ToFieldSet()
+	liveFields, err := p.Live.ToFieldSet()
 	if err != nil {
 		return nil, err
 	}
+
 	// Only existing fields can be extracted.
-	changed := p.Live.ExtractItems(fields.Intersection(there), typed.WithAppendKeyFields())
+	changed := p.Live.ExtractItems(fields.Intersection(liveFields), typed.WithAppendKeyFields())
 	merged, err := p.Applied.RemoveItems(without).Merge(changed)
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := merged.ToFieldSet()
 	if err != nil {
 		return nil, err
 	}
-	// The merge also adds keys of list items that the server has defaulted.
+	// The merge also adds keys of list items that the server has defaulted, such as the protocol of a port. Remove
+	// them.
 	return contentOf(merged.RemoveItems(all.Leaves().Difference(p.Fields).Difference(fields)))
 }
 
-// Select returns the leaves of both objects that match patterns of JSON pointers. parts are
+// Select returns the leaves of both objects that match patterns of JSON pointers, as in ignore_fields. parts are
 // pointers into values that the API server only replaces as a whole, such as an argument of a
 // command. They are not fields.
 func (p *Projection) Select(patterns []string) (fields *fieldpath.Set, parts []string, err error) {
-	fields, err = p.without(p.Live, patterns)
+	fields, err = p.leavesMatching(p.Live, patterns)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	content, _ := p.Applied.AsValue().Unstructured().(map[string]any)
 	for _, pointer := range jsonvalue.ExpandAll(content, patterns) {
-		found, err := p.without(p.Applied, []string{pointer})
+		found, err := p.leavesMatching(p.Applied, []string{pointer})
 		if err != nil {
 			return nil, nil, err
 		}
 		if found.Empty() {
+			// Removing the value removes no field, so it is only a part of one.
 			parts = append(parts, pointer)
 		}
 		fields = fields.Union(found)
@@ -250,13 +273,15 @@ func (p *Projection) Select(patterns []string) (fields *fieldpath.Set, parts []s
 	return fields, parts, nil
 }
 
-// without returns the leaves that disappear from a value if everything that matches the patterns is
-// removed.
-func (p *Projection) without(value *typed.TypedValue, patterns []string) (*fieldpath.Set, error) {
+// leavesMatching returns the leaves of a value that match patterns of JSON pointers. Pointers address list items by
+// index, and paths by key. So it removes all that matches, and looks which leaves have disappeared.
+func (p *Projection) leavesMatching(value *typed.TypedValue, patterns []string) (*fieldpath.Set, error) {
 	content, ok := jsonvalue.Without(value.AsValue().Unstructured(), patterns).(map[string]any)
 	if !ok {
+		// Nothing is left of the object.
 		return fieldpath.NewSet(), nil
 	}
+
 	rest, err := p.Typed(&unstructured.Unstructured{Object: content})
 	if err != nil {
 		return nil, err

@@ -18,12 +18,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// A removedFalse is an applied false that the live object lacks, in a place where controllers keep it. They drop
-// the typed fields for which false and nothing are the same. Elsewhere, a default can take its place, as in the
-// values of a chart.
+// A removedFalse is an applied false that the live object lacks, in a place where controllers would keep it. So a
+// person has probably removed it, which is drift.
+//
+// Controllers drop a false from the typed fields of a custom resource, where false and nothing are the same. Elsewhere,
+// a default can take its place, as for "enabled: false" in the values of a HelmRelease.
 type removedFalse struct {
 	pointer string
-	// within is the field whose content controllers leave as it is.
+	// within is the field whose content controllers leave as it is, such as these values.
 	within jsonvalue.Path
 }
 
@@ -31,7 +33,8 @@ type removedFalse struct {
 // operator, within is the field itself.
 func (r removedFalse) isUntyped() bool { return r.within.Pointer() != r.pointer }
 
-// removedFalses returns each [removedFalse] that a result of [Projection.withoutOmitted] lacks.
+// removedFalses returns each [removedFalse] of the live object. remaining is the result of [Projection.withoutOmitted],
+// which lacks every false that a controller may have omitted.
 func (p *Projection) removedFalses(remaining map[string]any, live *unstructured.Unstructured) (all []removedFalse) {
 	for at, leaf := range jsonvalue.Leaves(p.Applied.AsValue().Unstructured()) {
 		if leaf != false {
@@ -47,8 +50,8 @@ func (p *Projection) removedFalses(remaining map[string]any, live *unstructured.
 	return all
 }
 
-// PossiblyRemovedFalses returns the sorted pointers to each missing false that a person or a controller may have removed.
-// Some CRDs have no schema, although their controller decodes them into types.
+// PossiblyRemovedFalses returns the sorted pointers to each missing false that a person or a controller may have
+// removed. Some CRDs have no schema, although their controller decodes them into types.
 func (c Comparison) PossiblyRemovedFalses(ctx context.Context, s *session.Access) ([]string, error) {
 	projected, err := c.Project(ctx, s)
 	if err != nil {
@@ -58,6 +61,7 @@ func (c Comparison) PossiblyRemovedFalses(ctx context.Context, s *session.Access
 	if err != nil {
 		return nil, err
 	}
+
 	var pointers []string
 	for _, removed := range projected.removedFalses(remaining, c.Live) {
 		if removed.isUntyped() {
@@ -75,21 +79,27 @@ func (r removedFalse) restore(content map[string]any) {
 	for {
 		last := strings.LastIndex(pointer, "/")
 		_, exists := jsonvalue.ValueAt(content, pointer[:last])
+		// At 0, the parent is the object itself.
 		if exists || last == 0 {
 			jsonvalue.PutValueAt(content, pointer, value)
 			return
 		}
+
+		// The parent is missing, too. Wrap the value in it, and try one level up.
 		value = map[string]any{jsonvalue.Unescape(pointer[last+1:]): value}
 		pointer = pointer[:last]
 	}
 }
 
-// keepsFalse reports whether controllers keep a false at a path, and returns [removedFalse.within].
+// keepsFalse reports whether controllers keep a false at a path, and returns [removedFalse.within]. What is known about
+// the operator, such as Argo CD, decides first. Otherwise, they keep it where the CRD declares no fields.
 func (p *Projection) keepsFalse(
 	live *unstructured.Unstructured, at jsonvalue.Path,
 ) (within jsonvalue.Path, keeps bool) {
 	known := operators.EmptyMapsOf(live.GroupVersionKind().GroupKind())
 	matches := func(pattern string) bool { return overlap(strings.Split(pattern, "/")[1:], at) }
+
+	// KeptFalse comes first, because it has the exceptions within the maps of Dropped.
 	switch {
 	case slices.ContainsFunc(known.KeptFalse, matches):
 		return at, true
@@ -107,17 +117,21 @@ const untypedPrefix = "__untyped_"
 func (p *Projection) untypedAbove(
 	live *unstructured.Unstructured, at jsonvalue.Path,
 ) (_ jsonvalue.Path, found bool) {
+	// An empty object always fits the schema, so an error means that the kind has none.
 	empty := &unstructured.Unstructured{}
 	empty.SetGroupVersionKind(live.GroupVersionKind())
 	root, err := p.published.ObjectToTyped(empty)
 	if err != nil {
 		return nil, true
 	}
+
+	// Walk down the schema along the path, until a map preserves a field that it does not declare.
 	ref := root.TypeRef()
 	outermost := len(at)
 	for i, token := range at {
 		switch atom, _ := root.Schema().Resolve(ref); {
 		case atom.Map != nil:
+			// ElementType is the type of the keys that the map does not declare.
 			ref = atom.Map.ElementType
 			preserves := ref.NamedType != nil && strings.HasPrefix(*ref.NamedType, untypedPrefix)
 			if preserves {
@@ -145,8 +159,10 @@ func isRewritten(
 		is, _ := fields.At(live.Object, path)
 		return !cluster.IsBookkeeping(path) && overlap(patternOf(path), within) && !reflect.DeepEqual(was, is)
 	}
+
 	entries := live.GetManagedFields()
 	return slices.ContainsFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
+		// Any unknown manager counts as a controller, except for the web page of Argo CD, where people edit.
 		isController := entry.Subresource == "" && s.Managers().Among(entries, entry) == fieldmanager.Other
 		if !isController || fieldmanager.IsArgoCDServer(entry) {
 			return false

@@ -31,6 +31,7 @@ func (b Basis) String() string {
 	return fmt.Sprintf("%s, because the dry run has failed (%s)", b.method, b.refusal)
 }
 
+// method names a way to compare a live object, in the words of the log.
 type method string
 
 const (

@@ -27,14 +27,17 @@ func newLogs() *logs {
 	return &logs{lines: make(chan LogLine), followed: map[string]bool{}}
 }
 
-// start follows the containers that have started since the last snapshot.
+// start follows the containers of Helm hooks that have started since the last snapshot.
 func (l *logs) start(ctx context.Context, now *Snapshot) {
 	for _, o := range now.Objects() {
+		// Only the hooks that a running apply still waits for count. The others have ended, perhaps long ago.
 		if !o.Item.Hook || !now.Record.HookRun.AwaitsHook(o.Key) || now.Result != Running {
 			continue
 		}
+
 		for _, pod := range o.Pods {
 			for _, container := range diagnosis.StartedContainers(pod.live) {
+				// Each restart of a container begins a new log.
 				run := fmt.Sprint(pod.live.UID, container.Name, container.RestartCount)
 				if !l.followed[run] {
 					l.followed[run] = true
@@ -45,6 +48,8 @@ func (l *logs) start(ctx context.Context, now *Snapshot) {
 	}
 }
 
+// read sends the masked lines of a container's log to l.lines, until the container or the context ends. An error
+// becomes a line, too.
 func (l *logs) read(ctx context.Context, now *Snapshot, pod Pod, container string) {
 	send := func(text string) {
 		select {
@@ -52,7 +57,8 @@ func (l *logs) read(ctx context.Context, now *Snapshot, pod Pod, container strin
 		case <-ctx.Done():
 		}
 	}
-	// The watches may not have seen the newest Secrets yet.
+
+	// The log may quote a Secret that the watches have not seen yet, so read the objects again first.
 	live, err := health.ReadLive(ctx, now.access, now.Record, now.Record.Owner())
 	if err == nil {
 		NoteSecrets(now.access, now.Record, live)
@@ -63,17 +69,18 @@ func (l *logs) read(ctx context.Context, now *Snapshot, pod Pod, container strin
 	}
 }
 
-// lastLines is how long the end of a watch waits for logs.
-const lastLines = 2 * time.Second
+// drainTime is how long the end of a watch waits for the last lines of logs.
+const drainTime = 2 * time.Second
 
-// drain passes on the remaining lines.
+// drain passes on the remaining lines, until all logs have ended or the time is over.
 func (l *logs) drain(logged func(LogLine)) {
 	done := make(chan struct{})
-	over := time.After(lastLines)
+	over := time.After(drainTime)
 	go func() {
 		l.readers.Wait()
 		close(done)
 	}()
+
 	for {
 		select {
 		case line := <-l.lines:

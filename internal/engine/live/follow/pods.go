@@ -27,6 +27,8 @@ func podsOf(pods []*corev1.Pod) []Pod {
 
 const podReady, podCompleted = "Ready", "Completed"
 
+// stateOf returns the state of a pod much like the column STATUS of "kubectl get pods". The most specific reason wins:
+// the end of the pod, then the problem of a container, then that of the scheduler, and last the phase.
 func stateOf(pod *corev1.Pod) string {
 	switch {
 	case pod.DeletionTimestamp != nil:
@@ -34,6 +36,7 @@ func stateOf(pod *corev1.Pod) string {
 	case pod.Status.Phase == corev1.PodSucceeded:
 		return podCompleted
 	}
+
 	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		if waiting := container.State.Waiting; waiting != nil && waiting.Reason != "" {
 			return waiting.Reason
@@ -42,6 +45,7 @@ func stateOf(pod *corev1.Pod) string {
 			return ended.Reason
 		}
 	}
+
 	for _, condition := range pod.Status.Conditions {
 		isUnscheduled := condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse
 		if isUnscheduled && condition.Reason != "" {
@@ -50,6 +54,7 @@ func stateOf(pod *corev1.Pod) string {
 	}
 	switch {
 	case pod.Status.Phase != corev1.PodRunning, pod.Spec.RestartPolicy != corev1.RestartPolicyAlways:
+		// The pod of a Job is only done when it has completed, so it must not count as ready while it runs.
 		return string(pod.Status.Phase)
 	case status.IsPodReady(pod):
 		return podReady

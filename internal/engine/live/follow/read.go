@@ -24,7 +24,9 @@ func Load(ctx context.Context, s *session.Access, id component.Identity) (*recor
 	if rec != nil {
 		return rec, nil
 	}
+
 	advice := "Check the name, the namespace and the cluster."
+	// The other components are only a hint, so an error does not matter.
 	headers, _ := record.Headers(ctx, s.ProviderCluster(), id.Namespace)
 	if len(headers) > 0 {
 		advice = "The namespace has these components: " + record.Names(headers) + "."
@@ -34,7 +36,7 @@ func Load(ctx context.Context, s *session.Access, id component.Identity) (*recor
 	}
 }
 
-// NotRecorded returns the error about "tests" or "values" that the format of a record does not have.
+// NotRecorded returns the error about a record that is too old to have the "tests" or the "values" of its component.
 func NotRecorded(id component.Identity, what string) error {
 	return fault.ComponentErrorf("The "+what+" are not recorded yet",
 		"Component %s was last applied by an earlier version of the provider. "+
@@ -59,6 +61,8 @@ func AccessFor(s *session.Access, rec *record.Record) *session.Access {
 			FailedWhen:  settings.FailedWhen,
 			KstatusOnly: settings.KstatusOnly,
 		}
+
+		// Only an apply knows the secret inputs of a component, so nobody else can find them in a log.
 		if options.Logs == session.LogsIfMaskable && rec.SecretInputs {
 			options.Logs = session.LogsHidden
 		}
@@ -70,21 +74,25 @@ func Read(ctx context.Context, s *session.Access, rec *record.Record) (*Snapshot
 	return read(ctx, AccessFor(s, rec), rec, rec, readLease(ctx, s, rec))
 }
 
-func read(ctx context.Context, s *session.Access, rec, first *record.Record, held lease) (*Snapshot, error) {
+// read makes a snapshot from fresh reads, without watches. first is the record at the beginning of a watch, or else
+// rec.
+func read(ctx context.Context, s *session.Access, rec, first *record.Record, leaseState lease) (*Snapshot, error) {
 	live, err := health.ReadLive(ctx, s, rec, rec.Owner())
 	if err != nil {
 		return nil, err
 	}
 	NoteSecrets(s, rec, live)
+
 	about, err := health.OfLive(ctx, s, rec, live, nil)
 	if err != nil {
 		return nil, err
 	}
 	snapshot := &Snapshot{access: s, Record: rec, Report: about, Groups: groupsOf(rec, about, s.OwnerLabels(), nil)}
-	snapshot.judge(first, held)
+	snapshot.judge(first, leaseState)
 	return snapshot, nil
 }
 
+// readLease finds out whether a run holds the Lease with which an apply or a destroy locks the component.
 func readLease(ctx context.Context, s *session.Access, rec *record.Record) lease {
 	exists, stale, err := record.NewLease(s, rec.Identity(s)).Peek(ctx)
 	switch {
@@ -102,6 +110,7 @@ func readLease(ctx context.Context, s *session.Access, rec *record.Record) lease
 func (s *Snapshot) Diagnosis(ctx context.Context) []string {
 	var unready []diagnosis.Unready
 	for _, o := range s.Objects() {
+		// An object that the apply has not written yet cannot be what it waits for.
 		if o.Done || o.Scheduled {
 			continue
 		}
@@ -114,7 +123,7 @@ func (s *Snapshot) Diagnosis(ctx context.Context) []string {
 	return s.Report.SecretParts.RedactLines(diagnosis.Explain(ctx, s.access, unready).Lines)
 }
 
-// Err returns nil if the component is ready, and otherwise the error of an apply that has waited as long.
+// Err returns nil if the component is ready, and otherwise the error that an apply would give after the same wait.
 func (s *Snapshot) Err(ctx context.Context, waited time.Duration) error {
 	switch s.Result {
 	case Ready:
@@ -123,19 +132,24 @@ func (s *Snapshot) Err(ctx context.Context, waited time.Duration) error {
 		return fault.ComponentErrorf("The component does not exist",
 			"Component %s was deleted during the wait.", s.Record.Identity(s.access))
 	}
+
 	var lines []string
 	if s.Cause != "" {
 		lines = append(lines, " "+s.Cause)
 	}
+	// The record knows why its last apply has failed.
 	if cause := s.Record.LastCause(); cause != "" && s.Result == Failed {
 		lines = append(lines, " Cause: "+cause)
 	}
+
+	// The first unfinished group is where the rollout stands.
 	for _, group := range s.Groups {
 		if done := group.Done(); done < len(group.Objects) {
 			lines = append(lines, fmt.Sprintf(" %s: %d of %d done.", group.Heading(), done, len(group.Objects)))
 			break
 		}
 	}
+
 	lines = slices.Concat(lines, s.RejectionLines(), []string{""}, s.Diagnosis(ctx))
 	return &fault.NotReadyError{
 		Component: s.Record.Identity(s.access).String(),

@@ -9,10 +9,12 @@ import (
 
 // NoteSecrets makes sure that no message contains a secret of a record or of its live objects.
 func NoteSecrets(s *session.Access, rec *record.Record, live observe.LiveObjects) {
-	note(new(health.Masks), s, rec, live)
+	noteNewSecrets(new(health.Masks), s, rec, live)
 }
 
-func note(masks *health.Masks, s *session.Access, rec *record.Record, live observe.LiveObjects) {
+// noteNewSecrets is [NoteSecrets] with masks that remember the secrets of earlier calls.
+func noteNewSecrets(masks *health.Masks, s *session.Access, rec *record.Record, live observe.LiveObjects) {
+	// Messages print this word, so it must stay readable even if a Secret has it as a value.
 	s.Secrets.Allow(string(Running))
 	masks.Note(s.Secrets, rec, live)
 }

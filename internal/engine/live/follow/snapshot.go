@@ -99,14 +99,17 @@ func (s *Snapshot) Objects() []Object {
 // Headline returns the state of the component in one line.
 func (s *Snapshot) Headline() string {
 	state := s.Report.Status
+	// The record's status only says how the last run has ended. The result wins where it knows more.
 	switch {
 	case s.Result == Waiting:
 		state = "Not ready"
 	case s.Result == Failed, s.Result == Deleted:
 		state = string(s.Result)
 	case s.Result == Ready && s.Record.Reason == component.StatusApplied:
+		// The apply did not wait for its objects, but they are ready by now.
 		state = string(Ready)
 	case s.Report.Reason != "" && s.Report.Reason != state:
+		// For example, "Processing (RollingBack)".
 		state += " (" + s.Report.Reason + ")"
 	}
 	return fmt.Sprintf("%s, revision %d: %s", s.Report.Component, s.Record.Revision, state)
@@ -119,22 +122,27 @@ const (
 	deletedTitle = "to delete"
 )
 
-// groupsOf sorts the objects of a report by the time at which an apply handles them.
+// groupsOf sorts the objects of a report by the time at which an apply handles them, and groups them. descendants has
+// their pods, and is nil for a snapshot without pods.
 func groupsOf(
-	rec *record.Record, about *health.Report, ownerLabels component.OwnerLabels, family *diagnosis.Descendants,
+	rec *record.Record, about *health.Report, ownerLabels component.OwnerLabels, descendants *diagnosis.Descendants,
 ) []Group {
 	objects := make([]Object, len(about.Objects))
 	for i, reported := range about.Objects {
-		objects[i] = objectOf(rec, reported, ownerLabels, family)
+		objects[i] = objectOf(rec, reported, ownerLabels, descendants)
 	}
 	slices.SortStableFunc(objects, func(a, b Object) int { return positionOf(rec, a).compare(positionOf(rec, b)) })
+
 	var groups []Group
+	// The waves of the last apply include those that only wait, so the numbers are the same as in its messages.
 	waves := rec.Waves
+	// orders has the apply-order of each group that is a wave, by the index of that group.
 	orders := map[int]int{}
 	var last position
 	for i, o := range objects {
 		at := positionOf(rec, o)
 		isWave := at.title == ""
+		// Each wave is a group of its own. Hooks that follow each other share one, whatever their order.
 		beginsGroup := i == 0 || at.title != last.title || (isWave && at.order != last.order)
 		if beginsGroup {
 			if isWave {
@@ -146,27 +154,32 @@ func groupsOf(
 		groups[len(groups)-1].Objects = append(groups[len(groups)-1].Objects, o)
 		last = at
 	}
+
+	// Only now is the number of waves known.
 	for at, order := range orders {
 		groups[at].Title = fmt.Sprintf("wave %d of %d", waves.Number(order), len(waves))
 	}
 	return groups
 }
 
-// position is the place of an object in a rollout. The title of a wave is empty.
+// position is the place of an object in a rollout. stage is 0 for waves and hooks, 1 for the objects that are only
+// waited for, and 2 for those to delete. order is the apply-order. The title of a wave is empty.
 type position struct {
 	stage, order int
 	title        string
 }
 
 func (p position) compare(other position) int {
-	// Hooks run before the wave of their order.
 	return cmp.Or(
 		cmp.Compare(p.stage, other.stage),
 		cmp.Compare(p.order, other.order),
+		// Hooks run before the wave of their order, so the empty title comes last.
 		cmp.Compare(other.title, p.title),
 	)
 }
 
+// positionOf returns the place of an object in a rollout. The order of the cases matters when the whole component is
+// deleted: an object that it only waits for stays, and a hook is deleted like any other object.
 func positionOf(rec *record.Record, o Object) position {
 	switch {
 	case o.Phase == health.PhaseAwaited:
@@ -179,17 +192,24 @@ func positionOf(rec *record.Record, o Object) position {
 	return position{order: o.Item.ApplyOrder}
 }
 
+// isToBeDeleted reports whether a destroy or a prune is removing an object, or is about to.
 func isToBeDeleted(rec *record.Record, item *record.Item) bool {
 	return rec.Phase == record.Deleting || item.Phase == record.DeletionScheduled || item.Phase == record.ItemDeleting
 }
 
+// objectOf adds to the report about an object how far the rollout has come with it, and its pods.
 func objectOf(
-	rec *record.Record, reported health.ObjectReport, ownerLabels component.OwnerLabels, family *diagnosis.Descendants,
+	rec *record.Record, reported health.ObjectReport, ownerLabels component.OwnerLabels,
+	descendants *diagnosis.Descendants,
 ) Object {
 	o := Object{ObjectReport: reported}
 	item := reported.Item
+
+	// The order matters. The readiness of an object only counts if it stays, and if the apply has written it.
+	// A rejected object is unwritten, too, but has more to say.
 	switch {
 	case reported.Phase != health.PhaseAwaited && isToBeDeleted(rec, item):
+		// An object of others leaves the component without being deleted. A terminating one keeps its reported state.
 		o.Done = o.Live == nil || item.OwnedByOthers
 		if o.Done {
 			o.State = "Removed"
@@ -200,6 +220,7 @@ func objectOf(
 			o.Scheduled = true
 		}
 	case rec.Phase == record.Error && rec.Reason != record.ReasonRolledBack && rec.Rejections[item.ID.String()] != "":
+		// The API server has refused the write. After a rollback, the state of the former object counts instead.
 		o.State = StateRejected
 		o.Message = ""
 		o.Scheduled = true
@@ -208,10 +229,13 @@ func objectOf(
 		o.Message = ""
 		o.Scheduled = true
 	default:
+		// Scaling is good for the health, but a rollout waits for all replicas.
 		o.Done = o.Health.Good() && o.Health != health.Scaling
 	}
-	if o.Live != nil && family != nil && !o.Scheduled {
-		o.Pods = podsOf(family.PodsOf(o.Live.GetUID()))
+
+	// The pods of an object that the run has not got to yet say nothing about this rollout.
+	if o.Live != nil && descendants != nil && !o.Scheduled {
+		o.Pods = podsOf(descendants.PodsOf(o.Live.GetUID()))
 	}
 	return o
 }
@@ -223,17 +247,21 @@ func isUnwritten(item *record.Item, reported health.ObjectReport, ownerLabels co
 		return false
 	}
 	if reported.Live == nil || item.OwnedByOthers {
+		// There is no digest to compare. An object of others counts as written if it exists.
 		return reported.Live == nil
 	}
 	if operators.CopiesAnnotationsToPods(item.ID.GroupKind()) && item.Digest != "" {
-		// Its digest never changes. A problem is worth showing, but readiness may be that of the former revision.
+		// The provider does not update the digest on such an object, because that would restart its pods. A problem is
+		// worth showing, but readiness may be that of the former revision.
 		return reported.State == string(status.Ready)
 	}
+
+	// The record still has the former digest. An object without one has not been adopted yet.
 	digest := ownerLabels.DigestOf(reported.Live)
 	return digest == item.Digest || digest == ""
 }
 
-// lease is what is known about the run that changes a component.
+// lease is what is known about the Lease with which a run locks a component.
 type lease int
 
 const (
@@ -245,27 +273,36 @@ const (
 	leaseExpired
 )
 
+// rolledBack is the [Snapshot.Cause] of an apply that has failed during the watch, and has left a ready record.
 const rolledBack = "The apply has failed, and was rolled back."
 
-// judge sets the result. first is the record at the beginning of a watch.
-func (s *Snapshot) judge(first *record.Record, held lease) {
+// judge sets the result and its cause. first is the record at the beginning of a watch.
+func (s *Snapshot) judge(first *record.Record, leaseState lease) {
 	rec := s.Record
 	objects := s.Objects()
+	// A suspended component stays Pending, although no run is at work.
 	unfinished := rec.Phase != record.Ready && rec.Phase != record.Error && rec.Reason != record.StatusSuspended
+
+	// The record decides before the objects do: a running apply may still repair a failed object, and all
+	// objects can be ready after a failed apply.
 	switch {
-	case unfinished && held == leaseExpired:
+	case unfinished && leaseState == leaseExpired:
+		// The run was killed.
 		s.Result = Failed
 		s.Cause = "The run" + record.HeldBy(rec) + " has stopped without a result."
-	case unfinished && (held != leaseAbsent || rec.Phase == record.Processing):
-		// An apply needs no permission for Leases.
+	case unfinished && (leaseState != leaseAbsent || rec.Phase == record.Processing):
+		// A run holds the Lease, or nobody can tell. An apply also runs without one, if it lacks the permission.
 		s.Result = Running
 	case unfinished || rec.Phase == record.Error:
+		// Without a Lease, an unfinished run has given up, for example the wait for a dependency.
 		s.Result = Failed
 		s.Cause = "The last run has ended with " + rec.Reason + "."
 	case rec.Counts.Errors > first.Counts.Errors:
+		// A rollback has restored the former phase, so only the counter shows the failure.
 		s.Result = Failed
 		s.Cause = rolledBack
 	case rec.Counts.Applies < first.Counts.Applies:
+		// The apply that was running at the beginning has put the former record back.
 		s.Result = Failed
 		s.Cause = "The apply has ended before it changed an object."
 	case slices.ContainsFunc(objects, s.endsWait):

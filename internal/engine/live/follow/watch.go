@@ -22,8 +22,8 @@ type Observer struct {
 	Logged func(LogLine)
 }
 
-// settle is how long a watch collects changes before it looks at them.
-const settle = 100 * time.Millisecond
+// settleTime is how long a watch collects changes before it looks at them.
+const settleTime = 100 * time.Millisecond
 
 // Watch follows a component until the result is final, or until a timeout if that is not zero. It
 // returns the last snapshot. While nothing changes, it only checks now and then that its watches work.
@@ -32,6 +32,7 @@ func Watch(
 ) (*Snapshot, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	s = AccessFor(s, rec)
 	w := &watcher{
 		troubled: map[string]string{},
@@ -42,12 +43,15 @@ func Watch(
 		mirrors:  newMirrors(s),
 		logs:     newLogs(),
 	}
-	var over <-chan time.Time
+
+	var timedOut <-chan time.Time
 	if timeout > 0 {
-		over = time.After(timeout)
+		timedOut = time.After(timeout)
 	}
+
+	// The first look needs no change.
 	w.mirrors.notify()
-	look := w.mirrors.changed
+	changed := w.mirrors.changed
 	var settled <-chan time.Time
 	for {
 		select {
@@ -56,18 +60,19 @@ func Watch(
 		case line := <-w.logs.lines:
 			observer.Logged(line)
 		case <-settled:
-			look = w.mirrors.changed
+			changed = w.mirrors.changed
 		case <-w.expires:
 			w.expire(ctx)
-		case <-over:
-			return w.confirm(ctx, true)
-		case <-look:
+		case <-timedOut:
+			return w.confirmAndFinish(ctx, true)
+		case <-changed:
 			last, err := w.look(ctx)
 			if err != nil || last != nil {
 				return last, err
 			}
-			look = nil
-			settled = time.After(settle)
+			// A nil channel blocks, so further changes are collected until the pause is over.
+			changed = nil
+			settled = time.After(settleTime)
 		}
 	}
 }
@@ -81,18 +86,23 @@ type watcher struct {
 	masks    health.Masks
 	// troubled are the last states of the pods that did not become ready, by name.
 	troubled map[string]string
-	// first is the record at the beginning. version is the resource version of the current one.
+
+	// first is the record at the beginning, and record the current one.
 	first, record *record.Record
-	version       string
-	// renewal is the resource version of the Lease. If it stays the same, the Lease expires.
-	renewal string
-	// reread is the version of the Lease when it last seemed to expire.
-	reread  string
+	// recordVersion is the resource version that the watch had for the record when it was last loaded.
+	recordVersion string
+
+	// leaseVersion is the resource version of the Lease in the watch. Each renewal changes it.
+	leaseVersion string
+	// rereadVersion is the version that a direct read has found when the Lease last seemed to expire.
+	rereadVersion string
+	// expires fires if the Lease is not renewed for its duration. It is nil until a Lease has been seen.
 	expires <-chan time.Time
 	expired bool
 }
 
-// look reports the current state. It returns a snapshot if that is final.
+// look makes a snapshot from the watches, and passes it to the observer. It returns the snapshot if that is final, and
+// nil if the watch has to go on.
 func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 	s := w.access
 	id := w.record.Identity(w.access)
@@ -100,32 +110,37 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 	if err != nil {
 		return nil, s.ConnectionError(fmt.Errorf("watching the record of component %s: %w", id, err))
 	}
-	if version != w.version || version == "" {
+
+	// Load the record if it has changed. Without a version, it is deleted, or the watch is behind.
+	if version != w.recordVersion || version == "" {
 		exists, err := w.load(ctx)
 		if err != nil {
 			return nil, err
 		}
-		w.version = version
+		w.recordVersion = version
 		if !exists {
-			return w.confirm(ctx, false)
+			return w.confirmAndFinish(ctx, false)
 		}
 	}
+
+	// The new record may have other settings, for which load has replaced the access.
 	s = w.access
 	live, err := w.mirrors.live(ctx, w.record, version)
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
-	note(&w.masks, s, w.record, live)
-	family := w.mirrors.family(ctx, live)
-	about, err := health.OfLive(ctx, s, w.record, live, family)
+	noteNewSecrets(&w.masks, s, w.record, live)
+	descendants := w.mirrors.descendants(ctx, live)
+	about, err := health.OfLive(ctx, s, w.record, live, descendants)
 	if err != nil {
 		return nil, err
 	}
+
 	now := &Snapshot{
 		access: s,
 		Record: w.record,
 		Report: about,
-		Groups: groupsOf(w.record, about, s.OwnerLabels(), family),
+		Groups: groupsOf(w.record, about, s.OwnerLabels(), descendants),
 	}
 	now.judge(w.first, w.lease(ctx))
 	w.noteTroubled(now)
@@ -136,22 +151,27 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 		w.observer.Changed(now)
 		return nil, nil
 	}
-	last, err := w.confirmed(ctx)
+
+	// Each watch can be behind the others, so direct reads have to confirm a final result. They read no pods.
+	last, err := w.readAgain(ctx)
 	if err != nil || !last.Result.IsFinal() {
 		// The watch that is behind will report a change.
 		return nil, err
 	}
-	last.adoptPods(now)
+	last.copyPodsFrom(now)
 	return w.finish(last), nil
 }
 
-// load reads the record, and reports whether it exists. A large record can lose a part while it is read.
+// load reads the record, and reports whether it exists. If it does, the watcher continues with it and with its
+// settings.
 func (w *watcher) load(ctx context.Context) (bool, error) {
 	store := record.OpenStore(w.access, w.record.Namespace, w.record.Name)
 	rec, err := store.Load(ctx)
 	if _, damaged := errors.AsType[*record.UnreadableError](err); damaged {
+		// A large record consists of several Secrets, and a save can delete one while they are read.
 		rec, err = store.Load(ctx)
 	}
+
 	if rec != nil {
 		w.record = rec
 		w.access = AccessFor(w.access, rec)
@@ -160,19 +180,22 @@ func (w *watcher) load(ctx context.Context) (bool, error) {
 	return rec != nil, w.access.ConnectionError(err)
 }
 
+// lease returns the state of the Lease as the watch has it. Each renewal restarts the timer for its expiry.
 func (w *watcher) lease(ctx context.Context) lease {
-	renewal, err := w.mirrors.version(ctx, cluster.LeaseType, w.record.Namespace, record.SecretName(w.record.Name))
-	if renewal != w.renewal {
-		// The holder may have died long before the watch began.
+	leaseVersion, err := w.mirrors.version(ctx, cluster.LeaseType, w.record.Namespace, record.SecretName(w.record.Name))
+	if leaseVersion != w.leaseVersion {
+		// The holder may have died long before the watch began. So at the first sight of a Lease, check its timestamp
+		// instead of waiting for the timer.
 		isFirstSight := w.expires == nil
 		w.expired = isFirstSight && readLease(ctx, w.access, w.record) == leaseExpired
-		w.renewal = renewal
+		w.leaseVersion = leaseVersion
 		w.expires = time.After(w.access.Leases.Duration)
 	}
+
 	switch {
 	case err != nil:
 		return leaseUnknown
-	case renewal == "":
+	case leaseVersion == "":
 		return leaseAbsent
 	case w.expired:
 		return leaseExpired
@@ -184,23 +207,28 @@ func (w *watcher) lease(ctx context.Context) lease {
 func (w *watcher) expire(ctx context.Context) {
 	name := record.SecretName(w.record.Name)
 	live, err := w.access.ProviderCluster().Get(ctx, cluster.LeaseType, w.record.Namespace, name)
-	renewed := err == nil && live.GetResourceVersion() != w.renewal && live.GetResourceVersion() != w.reread
+	renewed := err == nil && live.GetResourceVersion() != w.leaseVersion && live.GetResourceVersion() != w.rereadVersion
 	if renewed {
-		w.reread = live.GetResourceVersion()
+		// The watch is behind. Remember the version, so that the same renewal does not count twice.
+		w.rereadVersion = live.GetResourceVersion()
 		w.expires = time.After(w.access.Leases.Duration)
 		return
 	}
+
 	w.expired = true
 	w.mirrors.notify()
 }
 
-// confirmed reads the component again, because each watch can be behind the others.
-func (w *watcher) confirmed(ctx context.Context) (*Snapshot, error) {
-	// A run saves the record before it releases the Lease.
-	held := readLease(ctx, w.access, w.record)
-	if held == leaseHeld && w.expired {
-		held = leaseExpired
+// readAgain makes a snapshot from direct reads, because each watch can be behind the others.
+func (w *watcher) readAgain(ctx context.Context) (*Snapshot, error) {
+	// Read the Lease first. A run saves the record before it releases the Lease, so the other order could combine an
+	// unfinished record with an absent Lease, which looks like a failure.
+	leaseState := readLease(ctx, w.access, w.record)
+	if leaseState == leaseHeld && w.expired {
+		// The watcher has seen no renewal for a whole duration, whatever the timestamp of the Lease says.
+		leaseState = leaseExpired
 	}
+
 	exists, err := w.load(ctx)
 	if err != nil {
 		return nil, err
@@ -209,13 +237,14 @@ func (w *watcher) confirmed(ctx context.Context) (*Snapshot, error) {
 		report := &health.Report{Component: w.record.Identity(w.access).Key()}
 		return &Snapshot{access: w.access, Record: w.record, Report: report, Result: Deleted}, nil
 	}
-	return read(ctx, w.access, w.record, w.first, held)
+	return read(ctx, w.access, w.record, w.first, leaseState)
 }
 
-// confirm returns the confirmed state if it is final, or if the time is over.
-func (w *watcher) confirm(ctx context.Context, over bool) (*Snapshot, error) {
-	last, err := w.confirmed(ctx)
-	if err != nil || (!over && !last.Result.IsFinal()) {
+// confirmAndFinish reads the component again, and ends the watch if the result is final or the time is over. Otherwise
+// it returns nil, and the watch goes on.
+func (w *watcher) confirmAndFinish(ctx context.Context, timedOut bool) (*Snapshot, error) {
+	last, err := w.readAgain(ctx)
+	if err != nil || (!timedOut && !last.Result.IsFinal()) {
 		return nil, err
 	}
 	if !last.Result.IsFinal() {
@@ -224,7 +253,8 @@ func (w *watcher) confirm(ctx context.Context, over bool) (*Snapshot, error) {
 	return w.finish(last), nil
 }
 
-// noteTroubled remembers what a rollback removes before the watch ends.
+// noteTroubled remembers the pods that are not ready, because a rollback removes them before the watch ends. A
+// terminating pod keeps its earlier state, which says what was wrong.
 func (w *watcher) noteTroubled(now *Snapshot) {
 	for _, o := range now.Objects() {
 		for _, pod := range o.Pods {
@@ -237,6 +267,8 @@ func (w *watcher) noteTroubled(now *Snapshot) {
 	}
 }
 
+// finish passes the remaining log lines and the last snapshot to the observer. After a rollback, it adds the pods that
+// were not ready to the cause.
 func (w *watcher) finish(last *Snapshot) *Snapshot {
 	if last.Cause == rolledBack && len(w.troubled) > 0 {
 		last.Cause += " These pods were not ready: " + phrase.Listed(slices.Sorted(maps.Values(w.troubled))) + "."
@@ -246,8 +278,8 @@ func (w *watcher) finish(last *Snapshot) *Snapshot {
 	return last
 }
 
-// adoptPods takes over the pods of another snapshot.
-func (s *Snapshot) adoptPods(other *Snapshot) {
+// copyPodsFrom gives the objects that still exist their pods from another snapshot.
+func (s *Snapshot) copyPodsFrom(other *Snapshot) {
 	pods := map[string][]Pod{}
 	for _, o := range other.Objects() {
 		pods[o.Key] = o.Pods

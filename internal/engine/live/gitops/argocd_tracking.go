@@ -17,12 +17,17 @@ func trackingApplication(live *unstructured.Unstructured) string {
 	if match == nil {
 		return ""
 	}
+
 	application := match[1]
 	kind := match[2]
 	name := match[3]
+	// The annotation need not name an object. If it names another one, an operator has copied it to a child, which
+	// Argo CD ignores.
 	namesOtherObject := kind != "" && (kind != live.GetKind() || name != live.GetName())
 	if namesOtherObject {
-		return "" // An operator has copied the annotation to a child, which Argo CD ignores.
+		return ""
 	}
+
+	// Argo CD writes NAMESPACE_NAME.
 	return strings.Replace(application, "_", "/", 1)
 }

@@ -27,14 +27,15 @@ var (
 	applicationKind   = schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "Application"}
 )
 
-// Deployer is a HelmRelease, Kustomization or Application. The zero value is none.
+// Deployer is a HelmRelease or Kustomization of Flux, or an Application of Argo CD. The zero value is none.
 type Deployer struct {
 	kind schema.GroupVersionKind
 	// namespace is empty for an Application in the namespace of Argo CD.
 	namespace, name string
 }
 
-// DeployersOf returns those that the labels and annotations of a live object name. They need not exist any more.
+// DeployersOf returns the deployers that the labels and annotations of a live object name. They need not exist any
+// more.
 func DeployersOf(live *unstructured.Unstructured) []Deployer {
 	namespace, name := path.Split(trackingApplication(live))
 	labels := live.GetLabels()
@@ -49,6 +50,8 @@ func DeployersOf(live *unstructured.Unstructured) []Deployer {
 // HelmReleaseIn returns the HelmRelease that the labels of an object name.
 func HelmReleaseIn(labels map[string]string) Deployer { return ofFlux(helmReleaseKind, labels) }
 
+// ofFlux returns the deployer in the two labels that Flux puts on its objects, such as kustomize.toolkit.fluxcd.io/name
+// and kustomize.toolkit.fluxcd.io/namespace. It returns none unless both are set.
 func ofFlux(kind schema.GroupVersionKind, labels map[string]string) Deployer {
 	d := Deployer{kind, labels[kind.Group+"/namespace"], labels[kind.Group+"/name"]}
 	if d.namespace == "" || d.name == "" {
@@ -88,12 +91,15 @@ func (d Deployer) Exists(ctx context.Context, c *cluster.Cluster) bool {
 	if err != nil {
 		return false
 	}
+
 	found, err := c.Get(ctx, served, cmp.Or(d.namespace, "argocd"), d.name)
 	exists := err == nil && found != nil
 	if exists || d.namespace != "" {
 		return exists
 	}
-	all, _ := c.ListMetadata(ctx, served, "", "") // Argo CD can run in any namespace.
+
+	// An Application without a namespace is in that of Argo CD, which need not be "argocd".
+	all, _ := c.ListMetadata(ctx, served, "", "")
 	return slices.ContainsFunc(all, func(application metav1.PartialObjectMetadata) bool {
 		return application.Name == d.name
 	})

@@ -12,17 +12,19 @@ import (
 // PhaseAwaited is the phase of an object that the component only waits for.
 const PhaseAwaited = "WaitedFor"
 
-// reportOnAwaited returns the state of an object with the reconcile policy never. It only counts while it
-// is not ready, and not for a stopped component, which does not wait for it either.
+// reportOnAwaited returns the state of an object with the reconcile policy never, which the component only waits for.
 func (r *reporter) reportOnAwaited(
 	ctx context.Context, rec *record.Record, awaited record.Unmanaged,
 ) (ObjectReport, error) {
 	about := ObjectReport{Key: awaited.Key, Phase: PhaseAwaited}
 	item := awaited.Item()
+	// The record has no phase for this object. It counts as having been ready if the component is, or was before
+	// it got suspended.
 	suspendedAfterInstall := rec.Installed && rec.Reason == record.StatusSuspended
 	if rec.Phase == record.Ready || suspendedAfterInstall {
 		item.Phase = record.ItemReady
 	}
+
 	live, err := r.get(ctx, item)
 	about.Item = item
 	about.Live = live
@@ -46,6 +48,8 @@ func (r *reporter) reportOnAwaited(
 		about.Message = r.access.Clean(result.Message)
 		about.Health = r.healthOf(ctx, rec, item, live, result.State)
 	}
+
+	// The object only counts while it is not ready, and not for a stopped component, which does not wait for it either.
 	if about.Health.Good() || rec.Reason == component.StatusStopped {
 		about.Health = ""
 	}

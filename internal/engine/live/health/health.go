@@ -13,7 +13,8 @@ const (
 	// Failed means that the last apply or deletion has failed, or that an object will not become
 	// ready by itself.
 	Failed Word = "Failed"
-	// Degraded means that something that was ready is not ready now, but some of its pods are.
+	// Degraded means that a workload that was ready lacks some of its pods, or that another object that was
+	// ready is unready or missing.
 	Degraded Word = "Degraded"
 	// Updating means that a change of the component is not finished yet.
 	Updating Word = "Updating"
@@ -34,7 +35,7 @@ const (
 // Words are all words in the order in which they win.
 var Words = []Word{Down, Failed, Degraded, Updating, Creating, Suspended, Scaling, Healthy, Stopped, Completed}
 
-// Good reports whether all is as it should be.
+// Good reports whether all is as it should be. That holds for [Suspended], and for all less urgent words.
 func (w Word) Good() bool { return !w.Worse(Suspended) }
 
 // Worse reports whether this health is worse than another.

@@ -9,8 +9,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// OfReady returns the health of an object that is ready.
+// OfReady returns the health of an object that is ready. It is empty for an object that is no workload.
 func OfReady(live *unstructured.Unstructured) Word {
+	// The order matters: a suspended Job is ready, but has not completed. The last case takes the remaining workloads.
 	switch kind := live.GroupVersionKind().GroupKind(); {
 	case isSuspended(live), runsPods(kind) && wantedPods(live) == 0:
 		return Stopped
@@ -22,21 +23,26 @@ func OfReady(live *unstructured.Unstructured) Word {
 	return ""
 }
 
-// OfUnready returns the health of an object that is not ready. live is nil if it does not exist.
+// OfUnready returns the health of an object that is not ready. item is its entry in the record. live is nil, and state
+// is empty, if it does not exist.
 func OfUnready(rec *record.Record, item *record.Item, live *unstructured.Unstructured, state status.State) Word {
 	if wasReady(rec, item) {
-		return ofLost(item, live, state)
+		return ofFormerlyReady(item, live, state)
 	}
+
+	// The object has not been ready since an apply has begun to change it.
 	if state == status.Failed || gaveUp(rec) {
 		return Failed
 	}
 	if item.Phase == record.Creating {
+		// A new object is Creating even during an update of its component.
 		return Creating
 	}
-	return underWay(rec)
+	return ofUnfinishedChange(rec)
 }
 
-// gaveUp reports whether the last apply has failed, and nobody continues it.
+// gaveUp reports whether no apply will finish the component's objects: the last one has failed, or the component is
+// suspended.
 func gaveUp(rec *record.Record) bool {
 	return rec.Phase == record.Error || rec.Reason == record.StatusSuspended
 }
@@ -48,20 +54,25 @@ func wasReady(rec *record.Record, item *record.Item) bool {
 	case record.ItemReady:
 		return true
 	case record.Updating, record.Scheduled:
+		// The update has ended early. If the component was ready once, and an apply has written the object before
+		// (Planned), the object is no longer excused by that update.
 		return rec.Installed && gaveUp(rec) && item.Planned != ""
 	}
 	return false
 }
 
-// ofLost returns the health of an object that was ready and is not any more.
-func ofLost(item *record.Item, live *unstructured.Unstructured, state status.State) Word {
+// ofFormerlyReady returns the health of an object that was ready and is not any more.
+func ofFormerlyReady(item *record.Item, live *unstructured.Unstructured, state status.State) Word {
 	hasPods := runsPods(item.ID.GroupKind())
+	// A missing workload counts as one that lacks its only pod.
 	wanted := int64(1)
 	available := int64(0)
 	if live != nil && hasPods {
 		wanted = wantedPods(live)
 		available = availablePods(live)
 	}
+
+	// Down is more urgent than Failed, so it also wins for a Deployment that has exceeded its progress deadline.
 	switch {
 	case hasPods && wanted > 0 && available == 0:
 		return Down
@@ -74,7 +85,8 @@ func ofLost(item *record.Item, live *unstructured.Unstructured, state status.Sta
 	return Degraded
 }
 
-// runsPods reports whether objects of a kind are to have a number of pods all the time.
+// runsPods reports whether objects of a kind are to have a number of pods all the time. These are Pods, Deployments,
+// StatefulSets, DaemonSets and ReplicaSets.
 func runsPods(kind schema.GroupKind) bool {
 	return kind == object.PodKind || (kind.Group == "apps" && kind.Kind != "ControllerRevision")
 }
@@ -90,7 +102,7 @@ func wantedPods(live *unstructured.Unstructured) int64 {
 	return number(live, "spec", "replicas")
 }
 
-// availablePods returns how many pods of an unready object are available.
+// availablePods returns how many pods of an unready object are available. For a Pod, that is always 0.
 func availablePods(live *unstructured.Unstructured) int64 {
 	if live.GetKind() == "DaemonSet" {
 		return number(live, "status", "numberAvailable")
@@ -98,7 +110,7 @@ func availablePods(live *unstructured.Unstructured) int64 {
 	return number(live, "status", "availableReplicas")
 }
 
-// isSuspended reports whether an object starts no pods at the moment.
+// isSuspended reports whether an object is a suspended Job or CronJob.
 func isSuspended(live *unstructured.Unstructured) bool {
 	suspended, _, _ := unstructured.NestedBool(live.Object, "spec", "suspend")
 	return suspended && live.GroupVersionKind().Group == cronJobKind.Group
@@ -109,6 +121,7 @@ func phaseOf(live *unstructured.Unstructured) string {
 	return phase
 }
 
+// number returns an integer field of an object; 0 if it is missing.
 func number(live *unstructured.Unstructured, path ...string) int64 {
 	n, _, _ := unstructured.NestedInt64(live.Object, path...)
 	return n

@@ -63,21 +63,22 @@ const (
 // stateUnknown is the state of an object of somebody else that the provider may not read.
 const stateUnknown = "Unknown"
 
-// Read reads the record of a component and its live objects. An object that was ready counts as ready
-// for a grace period after that.
+// Read reads the record of a component and its live objects. Without a record, the report is empty. An object that
+// was ready still counts as ready until it has been unready for the grace period.
 func Read(ctx context.Context, s *session.Access, id component.Identity, grace time.Duration) (*Report, error) {
-	here, err := record.Find(ctx, s, id)
-	if err != nil || here.Record == nil {
+	found, err := record.Find(ctx, s, id)
+	if err != nil || found.Record == nil {
 		return &Report{}, err
 	}
-	live, err := ReadLive(ctx, s, here.Record, here.Owner)
+
+	live, err := ReadLive(ctx, s, found.Record, found.Owner)
 	if err != nil {
 		return nil, err
 	}
-	return newReporter(s, live, grace).report(ctx, here.Record, here.Owner)
+	return newReporter(s, live, grace).report(ctx, found.Record, found.Owner)
 }
 
-// ReadLive reads the live objects of a record.
+// ReadLive reads the live objects of a record, including those that a running apply has not recorded yet.
 func ReadLive(
 	ctx context.Context, s *session.Access, rec *record.Record, owner component.Owner,
 ) (observe.LiveObjects, error) {
@@ -88,16 +89,16 @@ func ReadLive(
 	return live, readUnrecorded(ctx, s, live, rec.Inventory, owner)
 }
 
-// OfLive returns the report about objects that were read already. family contains their pods; nil to
-// read those that matter. The access must know the secrets of the objects; see [Masks].
+// OfLive returns the report about objects that were read already. descendants has their pods; if it is nil, the pods
+// that matter are read. The access must know the secrets of the objects; see [Masks].
 func OfLive(
 	ctx context.Context, s *session.Access, rec *record.Record, live observe.LiveObjects,
-	family *diagnosis.Descendants,
+	descendants *diagnosis.Descendants,
 ) (*Report, error) {
 	reporter := newReporter(s, live, 0)
-	reporter.pods[""] = family
-	reporter.wide = family != nil
-	reporter.noted = true
+	reporter.pods[""] = descendants
+	reporter.allNamespaces = descendants != nil
+	reporter.secretsKnown = true
 	return reporter.report(ctx, rec, rec.Owner())
 }
 
@@ -120,6 +121,8 @@ func OfRecords(
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
+
+	// An owner without an ID stands for all components.
 	var all component.Owner
 	var items []record.Item
 	namespaces := map[string]bool{}
@@ -131,8 +134,9 @@ func OfRecords(
 	if err := readUnrecorded(ctx, s, live, items, all); err != nil {
 		return nil, err
 	}
+
 	reporter := newReporter(s, live, grace)
-	reporter.wide = len(namespaces) > observe.ManyNamespaces
+	reporter.allNamespaces = len(namespaces) > observe.ManyNamespaces
 	reports := make([]*Report, len(records))
 	for i, rec := range records {
 		reports[i], err = reporter.report(ctx, rec, rec.Owner())
@@ -159,23 +163,23 @@ type reporter struct {
 	access *session.Access
 	live   observe.LiveObjects
 	grace  time.Duration
-	// pods are those of a namespace, which are read for the first object that needs them.
-	// If wide is set, those of all namespaces are read at once.
+	// pods are those of each namespace, which are read for the first object that needs them.
 	pods map[string]*diagnosis.Descendants
-	wide bool
-	// others are the objects that were read one by one; nil for those that do not exist.
-	others observe.LiveObjects
-	// noted means that the access already masks the secrets of the live objects.
-	noted bool
+	// allNamespaces means that the pods of all namespaces are read at once, and are stored under the key "".
+	allNamespaces bool
+	// readByName are the objects that were read one by one; nil for those that do not exist.
+	readByName observe.LiveObjects
+	// secretsKnown means that the access already masks the secrets of the live objects.
+	secretsKnown bool
 }
 
 func newReporter(s *session.Access, live observe.LiveObjects, grace time.Duration) *reporter {
 	return &reporter{
-		access: s,
-		live:   live,
-		grace:  grace,
-		pods:   map[string]*diagnosis.Descendants{},
-		others: observe.LiveObjects{},
+		access:     s,
+		live:       live,
+		grace:      grace,
+		pods:       map[string]*diagnosis.Descendants{},
+		readByName: observe.LiveObjects{},
 	}
 }
 
@@ -189,6 +193,8 @@ func (r *reporter) report(ctx context.Context, rec *record.Record, owner compone
 		Revision:  rec.Revision,
 		Updated:   rec.Updated,
 	}
+
+	// The objects that the component only waits for are not in its inventory.
 	for _, awaited := range rec.Needed {
 		about, err := r.reportOnAwaited(ctx, rec, awaited)
 		if err != nil {
@@ -196,9 +202,10 @@ func (r *reporter) report(ctx context.Context, rec *record.Record, owner compone
 		}
 		report.Objects = append(report.Objects, about)
 	}
+
 	for i := range rec.Inventory {
 		if rec.Inventory[i].Postponed {
-			continue // it has left the component
+			continue // The manifests no longer have the object, and a later apply deletes it.
 		}
 		about, err := r.reportOn(ctx, rec, &rec.Inventory[i], owner)
 		if err != nil {
@@ -206,6 +213,7 @@ func (r *reporter) report(ctx context.Context, rec *record.Record, owner compone
 		}
 		report.Objects = append(report.Objects, about)
 	}
+
 	slices.SortFunc(report.Objects, func(a, b ObjectReport) int { return strings.Compare(a.Key, b.Key) })
 	r.mask(report, rec)
 	report.judge(OfRecord(rec))
@@ -216,18 +224,21 @@ func (r *reporter) report(ctx context.Context, rec *record.Record, owner compone
 // is, because the secrets of one component can be ordinary words in the plan of another.
 func (r *reporter) mask(report *Report, rec *record.Record) {
 	secrets := redact.New()
-	if !r.noted {
+	if !r.secretsKnown {
 		new(Masks).Note(secrets, rec, r.live)
 	}
 	report.SecretParts = SecretParts(rec, r.live)
+
 	for i, about := range report.Objects {
+		// Without a live object, the message is a fixed text.
 		if about.Live != nil {
 			report.Objects[i].Message = report.SecretParts.Redact(secrets.Clean(about.Message))
 		}
 	}
 }
 
-// judge sets the health of a component from what its record says and from its objects.
+// judge gives a component the most urgent health among its objects and its record, with a message that names the cause.
+// In a tie, the object wins, because its message says more.
 func (r *Report) judge(recorded Word) {
 	for _, about := range r.Objects {
 		if about.Health.Worse(r.Health) {
@@ -239,25 +250,30 @@ func (r *Report) judge(recorded Word) {
 		r.Health = recorded
 		r.Message = "the last apply: " + r.Status + ": " + r.Reason
 	}
+
 	if r.Health.Good() {
 		r.Message = ""
 	}
+	// The health is still empty if the component has no workloads, and nothing is wrong.
 	r.Health = cmp.Or(r.Health, Healthy)
 }
 
-// reportOn returns the state of one object.
+// reportOn returns the state of one object of the inventory.
 func (r *reporter) reportOn(
 	ctx context.Context, rec *record.Record, item *record.Item, owner component.Owner,
 ) (ObjectReport, error) {
 	about := ObjectReport{Key: item.Key, Phase: string(item.Phase), Item: item}
 	live, err := r.find(ctx, item, owner)
 	about.Live = live
-	// What a hook has left behind does not make the component unhealthy.
+
+	// A Helm hook that does not have to run any more does not make the component unhealthy, even if it is gone or
+	// has failed.
 	leftover := item.Hook && !rec.HookRun.AwaitsHook(item.Key)
 	switch {
 	case err != nil:
 		return about, err
 	case live == nil && (item.MayBeAbsent() || leftover):
+		// An apply has purged the object, Kubernetes has deleted a finished Job, or a hook has been cleaned up.
 		about.State = stateCompleted
 		about.Message = "it has completed and no longer exists"
 		about.Health = Completed
@@ -271,17 +287,20 @@ func (r *reporter) reportOn(
 		about.Health = OfUnready(rec, item, nil, "")
 		return about, nil
 	}
+
 	// Invalid annotations were refused before the object was applied.
 	policies, _ := component.PoliciesOf(live, r.access.Options.AnnotationPrefix, component.Defaults{})
 	policies.StatusHints.ReadyWhen = item.ReadyWhen
 	policies.StatusHints.FailedWhen = item.FailedWhen
+	// A PVC with WaitForFirstConsumer is ready although it is not bound yet.
 	policies.StatusHints.BindsLate, err = diagnosis.BindsLate(ctx, r.access, live)
 	if err != nil {
 		return about, err
 	}
+
 	result := r.access.Readiness(live, policies.StatusHints)
-	// Terraform stores the message in its state.
 	about.State = string(result.State)
+	// Terraform stores the message in its state, so it must not contain a secret.
 	about.Message = r.access.Clean(result.Message)
 	if !leftover || result.State == status.Ready {
 		about.Health = r.healthOf(ctx, rec, item, live, result.State)
@@ -294,14 +313,19 @@ func (r *reporter) find(
 	ctx context.Context, item *record.Item, owner component.Owner,
 ) (*unstructured.Unstructured, error) {
 	live := r.live[item.ID]
+	// Planned is empty until an apply gets to the object. Such objects were already read by name.
 	if item.OwnedByOthers && live == nil && item.Planned != "" {
-		// The object has the label of another owner, or none.
+		// The LIST lacks the object, because it has the label of another owner, or none.
 		return r.get(ctx, item)
 	}
+
+	// An object that the component only uses, or has yet to adopt, is not expected to have its label.
 	awaitsAdoption := item.Adopted && item.Planned == ""
 	if live == nil || item.OwnedByOthers || awaitsAdoption {
 		return live, nil
 	}
+
+	// A LIST for several components also returns an object that another one has taken over.
 	ours, err := record.Owns(ctx, r.access, owner, item, live)
 	if !ours {
 		return nil, err
@@ -309,14 +333,16 @@ func (r *reporter) find(
 	return live, nil
 }
 
-// get returns an object that need not have the label of a component. It reads each object once.
+// get returns an object that need not have the label of a component; nil if it does not exist. It sends no request
+// for an object that was listed, or read before.
 func (r *reporter) get(ctx context.Context, item *record.Item) (*unstructured.Unstructured, error) {
-	if live, read := r.others[item.ID]; read || r.live[item.ID] != nil {
+	if live, read := r.readByName[item.ID]; read || r.live[item.ID] != nil {
 		return cmp.Or(live, r.live[item.ID]), nil
 	}
+
 	live, err := observe.GetItem(ctx, r.access, item)
 	if err == nil {
-		r.others[item.ID] = live
+		r.readByName[item.ID] = live
 	}
 	return live, err
 }
@@ -328,11 +354,14 @@ func (r *reporter) healthOf(
 	if state == status.Ready {
 		return OfReady(live)
 	}
-	pods := func() []*corev1.Pod { return r.family(ctx, live).PodsOf(live.GetUID()) }
+
+	pods := func() []*corev1.Pod { return r.descendants(ctx, live).PodsOf(live.GetUID()) }
 	if state == status.InProgress && IsScaling(item, live, pods, r.access.Now()) {
 		return Scaling
 	}
+
 	word := OfUnready(rec, item, live, state)
+	// The grace period only excuses an object that was ready, as during the restart of a pod.
 	lostReadiness := word == Down || word == Degraded
 	if r.grace == 0 || !lostReadiness {
 		return word
@@ -344,25 +373,27 @@ func (r *reporter) healthOf(
 	return word
 }
 
-// unreadySince returns how long an object has not been ready, by its pods or its own conditions; zero
+// unreadySince returns since when an object has not been ready, by its pods or else by its own conditions; zero
 // if nothing says that.
 func (r *reporter) unreadySince(ctx context.Context, live *unstructured.Unstructured) time.Time {
-	if since := r.family(ctx, live).UnreadySince(live.GetUID()); !since.IsZero() {
+	if since := r.descendants(ctx, live).UnreadySince(live.GetUID()); !since.IsZero() {
 		return since
 	}
 	return status.UnreadySince(live)
 }
 
-// family returns the pods in the namespace of an object, with their owners.
-func (r *reporter) family(ctx context.Context, live *unstructured.Unstructured) *diagnosis.Descendants {
-	if r.wide {
+// descendants returns the pods in the namespace of an object, with their owners.
+func (r *reporter) descendants(ctx context.Context, live *unstructured.Unstructured) *diagnosis.Descendants {
+	if r.allNamespaces {
 		if r.pods[""] == nil {
 			r.pods[""] = diagnosis.ReadDescendants(ctx, r.access, "")
 		}
+		// A user who may not list the pods of all namespaces may still list those of this one.
 		if !slices.Contains(r.pods[""].Unreadable, "pods") {
 			return r.pods[""]
 		}
 	}
+
 	namespace := live.GetNamespace()
 	if r.pods[namespace] == nil {
 		r.pods[namespace] = diagnosis.ReadDescendants(ctx, r.access, namespace)

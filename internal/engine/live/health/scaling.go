@@ -23,6 +23,7 @@ func IsScaling(item *record.Item, live *unstructured.Unstructured, pods func() [
 	if item.Phase != record.ItemReady || !isScalable {
 		return false
 	}
+
 	wanted := wantedPods(live)
 	available := availablePods(live)
 	existing := number(live, "status", "replicas")
@@ -30,17 +31,23 @@ func IsScaling(item *record.Item, live *unstructured.Unstructured, pods func() [
 	case hasAppliedReplicas(item, wanted),
 		number(live, "status", "updatedReplicas") != existing,
 		live.GetDeletionTimestamp() != nil:
+		// Nobody has scaled the workload, its pods are getting another template, or it is being deleted.
 		return false
 	case available >= wanted:
+		// It is scaling down if surplus pods are left.
 		return existing > wanted
 	case available == 0:
+		// Without any available pod, the workload is down, whatever the reason.
 		return false
 	}
-	// Until the controller has seen the new number, there are no new pods.
+
+	// Pods are missing. That is only scaling up if they are on their way, and no other pod has a problem. Until the
+	// controller has seen the new number, there are no new pods.
 	growing := number(live, "status", "observedGeneration") < live.GetGeneration()
 	for _, pod := range pods() {
 		switch {
 		case pod.DeletionTimestamp != nil:
+			// A terminating pod says nothing about the others.
 		case isStarting(pod, now):
 			growing = true
 		case !status.IsPodReady(pod):
@@ -61,6 +68,7 @@ func hasAppliedReplicas(item *record.Item, replicas int64) bool {
 func isStarting(pod *corev1.Pod, now time.Time) bool {
 	hasFailed := func(c corev1.ContainerStatus) bool {
 		waiting := c.State.Waiting
+		// Every container waits for these two reasons at first. Any other one is a problem, such as ImagePullBackOff.
 		cannotStart := waiting != nil && waiting.Reason != "ContainerCreating" && waiting.Reason != "PodInitializing"
 		return c.RestartCount > 0 || cannotStart
 	}

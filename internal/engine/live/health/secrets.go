@@ -20,6 +20,7 @@ import (
 // masked fields, and generated values. An apply also knows the secret inputs themselves; see
 // [record.Record.SecretInputs].
 type Masks struct {
+	// seen are the texts, and the data of Secrets, that earlier calls have handled.
 	seen map[string]bool
 }
 
@@ -28,8 +29,12 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 	if m.seen == nil {
 		m.seen = map[string]bool{}
 	}
+
 	secrets.Allow(publicWords(rec)...)
+	// The record's inputs are not sensitive, but a value under a key such as "password" may be a secret all the same.
 	secrets.AddGuesses(redact.Credentials(map[string]any(rec.Inputs)))
+
+	// AddChoices masks a plain word, such as "postgres", only where it stands alone.
 	add := func(text string) {
 		if !m.seen[text] {
 			m.seen[text] = true
@@ -38,6 +43,8 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 			}
 		}
 	}
+
+	// Templates generate passwords, but also suffixes for names, which are no secrets.
 	for _, value := range rec.Generated {
 		var content any
 		if json.Unmarshal(value.Value, &content) == nil && !isInName(rec, content) {
@@ -46,6 +53,7 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 			}
 		}
 	}
+
 	names := slices.Collect(maps.Keys(rec.Keys()))
 	for _, item := range rec.Inventory {
 		secrets.Allow(item.ID.Name, item.ID.Namespace)
@@ -53,17 +61,19 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 		if obj == nil {
 			continue
 		}
+		// An input such as "existingSecret" looks like a credential, but only names a Secret that the pods use.
 		secrets.Dismiss(object.SecretReferences(obj)...)
 		if m.isNew(obj) {
 			secrets.AddChoices(object.SecretsIn(obj, names))
 		}
 	}
+
 	for _, text := range maskedTexts(rec, live) {
 		add(text)
 	}
 }
 
-// isNew reports whether an object is a Secret with data that no earlier call has seen.
+// isNew reports whether an object is a Secret with data that no earlier call has seen. It notes that data as seen.
 func (m *Masks) isNew(obj *unstructured.Unstructured) bool {
 	if obj.GroupVersionKind().GroupKind() != object.SecretKind {
 		return false
@@ -74,8 +84,8 @@ func (m *Masks) isNew(obj *unstructured.Unstructured) bool {
 	return !seen
 }
 
-// maskedTexts returns the live texts of the fields that plans mask. They include all decoded data of Secrets if
-// that can be a secret input.
+// maskedTexts returns the live texts of the fields that plans mask. If the component has secret inputs, the record does
+// not say where they are. So the texts then include all decoded data of its Secrets.
 func maskedTexts(rec *record.Record, live observe.LiveObjects) []string {
 	var texts []string
 	for _, item := range rec.Inventory {
@@ -93,12 +103,15 @@ func maskedTexts(rec *record.Record, live observe.LiveObjects) []string {
 	return texts
 }
 
-// SecretParts returns what texts from the cluster must not quote, besides whole fields. Any part of a
-// masked field can be a secret input, and the record does not say which.
+// SecretParts returns a mask for texts from the cluster that quote only a part of a masked field, such as the token in
+// "Bearer TOKEN". Any part of such a field can be a secret input, and the record does not say which. Without secret
+// inputs, it masks nothing.
 func SecretParts(rec *record.Record, live observe.LiveObjects) redact.Parts {
 	if !rec.SecretInputs {
 		return redact.Parts{}
 	}
+
+	// What plans show anyway needs no mask.
 	public := publicWords(rec)
 	for _, item := range rec.Inventory {
 		public = append(public, item.ID.String(), item.Planned)
@@ -126,7 +139,7 @@ func isPublic(rec *record.Record, text string) bool {
 	return err == nil && slices.ContainsFunc(rec.Inventory, hasAsValue)
 }
 
-// isInName reports whether a generated value is a part of the name of an object.
+// isInName reports whether a generated value is a part of the name of an object or of a test hook, in lower case.
 func isInName(rec *record.Record, value any) bool {
 	text := strings.ToLower(object.LeafText(value))
 	namesItem := func(item record.Item) bool { return strings.Contains(item.ID.Name, text) }

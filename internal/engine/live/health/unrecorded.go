@@ -12,8 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// readUnrecorded reads the objects that the record does not show as applied. They may exist nevertheless,
-// because an apply only writes the record after each wave. The permission to read them may not exist yet.
+// readUnrecorded adds to all the objects that the record does not show as applied, which have no planned text. They may
+// exist nevertheless, because an apply only saves the record after each wave. The permission to read them may not exist
+// yet, so a forbidden object counts as missing.
 func readUnrecorded(
 	ctx context.Context, s *session.Access, all observe.LiveObjects, inventory []record.Item, owner component.Owner,
 ) error {
@@ -23,12 +24,13 @@ func readUnrecorded(
 		return err
 	}
 	maps.Copy(all, found)
+
 	for i, item := range items {
+		// An object that existed before the apply may lack the label of the component, so the LIST can miss it.
 		existedBefore := item.Adopted || item.OwnedByOthers
 		if all[item.ID] != nil || !existedBefore {
 			continue
 		}
-		// It existed before the apply, and may not have the label of the component.
 		live, err := observe.GetItem(ctx, s, &items[i])
 		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
 			return err

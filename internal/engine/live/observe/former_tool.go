@@ -8,9 +8,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// IsFormerTool reports whether a field manager is a tool that has deployed an object which a component has adopted.
-// Such a tool keeps its own fields, because removing them may restart pods. But it does not keep alive a field that the
-// component has applied, too.
+// IsFormerTool reports whether a field manager is a deployment tool, such as Helm or Flux, on an object that a
+// component has adopted. Such a tool keeps its own fields, because removing them may restart pods. But a field that the
+// component has applied, too, is removed when it leaves the manifest.
 func IsFormerTool(s *session.Access, live *unstructured.Unstructured, entry metav1.ManagedFieldsEntry) bool {
 	return entry.Subresource == "" && s.Managers().Of(entry) == fieldmanager.Tool && s.OwnerLabels().IsAdopted(live)
 }

@@ -16,37 +16,39 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// AddHelmObjects adds the objects of the Helm release that do not have the component's ownership labels yet. It
-// reads them one by one, because there are few and only once.
+// AddHelmObjects adds to live the objects of the Helm release that the component is taking over, if they do not have
+// its ownership labels yet. It reads them one by one, which only happens until the takeover is complete.
 func AddHelmObjects(ctx context.Context, s *session.Access, rec *record.Record, live LiveObjects) error {
 	if !record.TakingOver(rec) {
 		return nil
 	}
-	unmarked := slices.DeleteFunc(slices.Clone(rec.Inventory), func(item record.Item) bool {
+
+	unlabelled := slices.DeleteFunc(slices.Clone(rec.Inventory), func(item record.Item) bool {
 		return live[item.ID] != nil
 	})
 	get := func(ctx context.Context, item record.Item) (*unstructured.Unstructured, error) {
 		live, err := GetItem(ctx, s, &item)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
+			// Leave the object out. For example, Helm lists a CRD of the chart even if the platform has installed it.
 			return live, nil
 		}
 		return live, err
 	}
-	found, err := parallel.Map(ctx, s.Options.Workers, unmarked, get)
+	found, err := parallel.Map(ctx, s.Options.Workers, unlabelled, get)
 	if err != nil {
 		return err
 	}
+
 	for i, object := range found {
 		if object != nil && BelongsToRelease(s, object, rec) {
-			live[unmarked[i].ID] = object
+			live[unlabelled[i].ID] = object
 		}
 	}
 	return nil
 }
 
-// BelongsToRelease reports whether an object belongs to the Helm release that the component takes
-// over, and to nobody else. Helm does not annotate hooks and the objects of crds/; for these the
-// inventory decides.
+// BelongsToRelease reports whether an object belongs to the Helm release that the component takes over, and to nobody
+// else. live may be nil.
 func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
 	if live == nil || !record.TakingOver(rec) {
 		return false
@@ -55,8 +57,10 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 	if hasOwnerLabel || rec.Find(object.IDOf(live)) == nil {
 		return false
 	}
-	of := release.Of(live.GetAnnotations())
-	return of == "" || rec.TakesOver(of)
+
+	// Helm does not annotate hooks and the objects of crds/. For these, it suffices that the inventory lists them.
+	namedRelease := release.Of(live.GetAnnotations())
+	return namedRelease == "" || rec.TakesOver(namedRelease)
 }
 
 // WasOnlyLabelled reports whether a takeover has labelled an object of its release, and no apply has written it since.
@@ -70,6 +74,7 @@ func WasOnlyLabelled(s *session.Access, live *unstructured.Unstructured, rec *re
 	if !namesRelease || s.OwnerLabels().OwnerOf(live).ID != rec.OwnerID {
 		return false
 	}
+
 	item := rec.Find(object.IDOf(live))
 	return item != nil && item.IsUnwritten()
 }
@@ -84,8 +89,9 @@ func IsFailedHelmHook(live *unstructured.Unstructured) bool {
 	return release.IsHook(live) && diagnosis.HasFailed(live)
 }
 
-// KeepPolicies copies the annotations of policies from one object to another. Neither Helm nor the
-// owner of an object that the component leaves alone sets them, so their absence is no difference.
+// KeepPolicies copies the annotations that are meant for this provider, such as delete-policy, from one object into
+// content. Neither Helm nor the owner of an object that the component leaves alone sets them, so their absence is no
+// difference.
 func KeepPolicies(s *session.Access, content, from map[string]any) {
 	for key, value := range (&unstructured.Unstructured{Object: from}).GetAnnotations() {
 		if key == component.DependsOnAnnotation || object.IsOurKey(key, s.Options.AnnotationPrefix) {

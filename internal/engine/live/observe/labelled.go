@@ -19,21 +19,22 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// FindLabelled finds the objects of an owner by their label, among all types that the user may
-// list. Without permission for all namespaces, it searches that of the owner, and partial is true. It fails if
-// another type cannot be read, because the component would forget its objects.
+// FindLabelled rebuilds the inventory of a component without a record: it searches all types that the user may list for
+// the owner's label. If a LIST in all namespaces is refused, it searches that of the owner, and partial is true. It
+// fails if a type cannot be read for another reason, because the component would forget its objects.
 func FindLabelled(
 	ctx context.Context, s *session.Access, owner component.Owner,
 ) (items []record.Item, partial bool, _ error) {
 	_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.ParseID()
 	types, err := s.ProviderCluster().Catalog.DeletableTypes(ctx, cluster.AllGroups)
 	if err != nil {
-		return nil, false, unsearched(s, err)
+		return nil, false, searchError(s, err)
 	}
+
 	var mu sync.Mutex
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(s.Options.Workers)
-	// Without a record, nothing says which ownership labels the objects have.
+	// Without a record, nothing says whether the objects still have the label of an early version of the provider.
 	owner.HasFormerLabels = true
 	for _, served := range types {
 		for _, selector := range s.OwnerLabels().Selectors(owner) {
@@ -44,8 +45,9 @@ func FindLabelled(
 					list, err = s.ProviderCluster().ListStored(ctx, served, namespace, selector)
 				}
 				if err != nil && !isRefused(err) {
-					return unsearched(s, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
+					return searchError(s, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
 				}
+
 				mu.Lock()
 				defer mu.Unlock()
 				partial = partial || refused
@@ -58,18 +60,21 @@ func FindLabelled(
 			})
 		}
 	}
+
 	err = group.Wait()
 	slices.SortFunc(items, func(a, b record.Item) int { return strings.Compare(a.Key, b.Key) })
 	return items, partial, err
 }
 
+// isRefused reports whether RBAC or admission has refused a request.
 func isRefused(err error) bool {
 	reason := cluster.ReasonOf(err)
 	return reason == cluster.Forbidden || reason == cluster.Denied
 }
 
-// unsearched returns the error of a search that could not read all types.
-func unsearched(s *session.Access, err error) error {
+// searchError returns the error of a search that could not read all types. Only a type that cannot be served now, as
+// with a broken webhook, gets the advice to try again.
+func searchError(s *session.Access, err error) error {
 	if !cluster.IsUnreadable(err) {
 		return s.ConnectionError(err)
 	}
@@ -78,10 +83,12 @@ func unsearched(s *session.Access, err error) error {
 			"Run the same command again when the API server can list all kinds.", err)
 }
 
-// isOwned reports whether an object belongs to a component. Controllers copy the labels of their
-// owners to the objects that they create, and over the ownership labels of other components. These copies do not count.
+// isOwned reports whether an object with the label of a component really belongs to it. Controllers copy labels, and
+// these copies do not count.
 func isOwned(s *session.Access, found metav1.PartialObjectMetadata, owner component.Owner) bool {
+	// The provider has written the object, but a controller has set the label: the object is of another component.
 	overwritten := record.IsOwnerLabelSetByController(s, &found) && !record.LastWrite(s, &found).IsZero()
+	// An object that a controller has created can have both the label and the annotation with the ID of its parent.
 	return !overwritten && s.OwnerLabels().OwnerOf(&found).ID == owner.ID && metav1.GetControllerOf(&found) == nil
 }
 
@@ -90,9 +97,10 @@ func itemOfLive(s *session.Access, served object.Type, found metav1.PartialObjec
 	id := object.ID{Group: served.GVK.Group, Kind: served.GVK.Kind, Namespace: found.Namespace, Name: found.Name}
 	annotated := &unstructured.Unstructured{Object: map[string]any{}}
 	annotated.SetAnnotations(found.Annotations)
-	// Invalid annotations were refused before the object was applied.
 	defaults := component.Defaults{Delete: component.DeleteDelete}
+	// Invalid annotations were refused before the object was applied.
 	policies, _ := component.PoliciesOf(annotated, s.Options.AnnotationPrefix, defaults)
+
 	item := record.Item{
 		Key: id.String(),
 		ID:  id,
@@ -109,6 +117,7 @@ func itemOfLive(s *session.Access, served object.Type, found metav1.PartialObjec
 		Phase:      record.ItemReady,
 	}
 	if policies.Reconcile.WritesOnce() {
+		// This is how the record marks an object that no apply may update.
 		item.Digest = record.CreateOnceDigest
 	}
 	return item

@@ -14,7 +14,9 @@ func IsLeftoverHook(want *component.Want, live *unstructured.Unstructured, owner
 	if want.Hook == nil || !want.IsTask() || ownership != component.Unowned {
 		return false
 	}
+
 	state := status.Of(live, status.Hints{RunsOnce: true}).State
 	finished := state == status.Ready || state == status.Failed
+	// An object with an owner reference is still somebody's, even if it has the annotation of a hook.
 	return finished && release.IsHook(live) && len(live.GetOwnerReferences()) == 0
 }

@@ -12,8 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// ListForRemoval is [ListOwned] for removals. If all their CRDs stay in the cluster, like those of a chart's crds/
-// folder, it reads only the metadata of these. That is enough to remove their ownership labels.
+// ListForRemoval is [ListOwned] for the objects that leave a component. If all their CRDs stay in the cluster, like
+// those of a chart's crds/ folder, it reads only the metadata of these. CRDs are large, and that is enough to remove
+// their ownership labels.
 func ListForRemoval(
 	ctx context.Context, s *session.Access, owner component.Owner, removals []*record.Removal,
 ) (LiveObjects, error) {
@@ -24,6 +25,7 @@ func ListForRemoval(
 		deletesCRD := !removal.Orphan && removal.Item.ID.GroupKind() == crd.Kind
 		keepsCRDs = keepsCRDs && !deletesCRD
 	}
+
 	read := func(ctx context.Context, target ListTarget, selector string) ([]unstructured.Unstructured, error) {
 		if keepsCRDs && target.GVK.GroupKind() == crd.Kind {
 			if list, ok := ListMetadata(ctx, s, target, selector); ok {
@@ -36,10 +38,13 @@ func ListForRemoval(
 	if err != nil {
 		return live, err
 	}
+
+	// The LIST lacks the objects whose ownership label a controller has overwritten.
 	return live, addOverwritten(ctx, s, owner, items, live)
 }
 
-// ListMetadata reads only the metadata of a target. After any error, ok is false, and the caller continues with [ListIn].
+// ListMetadata reads only the metadata of a target. After any error, ok is false, and the caller continues
+// with [ListIn].
 func ListMetadata(
 	ctx context.Context, s *session.Access, target ListTarget, selector string,
 ) (list []unstructured.Unstructured, ok bool) {
@@ -51,12 +56,14 @@ func ListMetadata(
 	if err != nil {
 		return nil, false
 	}
+
 	list = make([]unstructured.Unstructured, len(found))
 	for i := range found {
 		list[i].Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(&found[i])
 		if err != nil {
 			return nil, false
 		}
+		// The answer has the kind PartialObjectMetadata.
 		list[i].SetGroupVersionKind(served.GVK)
 	}
 	return list, true

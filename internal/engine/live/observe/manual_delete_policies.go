@@ -17,16 +17,19 @@ import (
 // written comes from a manifest, and leaves with it.
 var annotators = []string{"kubectl-annotate", "kubectl-edit", "kubectl-patch"}
 
-// ManualDeletePolicies returns the annotations with which somebody protects a live object from deletion. No update removes
-// them, unless the annotations of the manifest set the same policy themselves.
+// ManualDeletePolicies returns the annotations with which somebody has protected a live object from deletion by hand,
+// such as "helm.sh/resource-policy: keep". No update removes them. manifest has the annotations of the manifest, and
+// may be nil. An annotation that the manifest sets or overrules does not count.
 func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, manifest map[string]string) *fieldpath.Set {
 	prefix := s.Options.AnnotationPrefix
 	protecting := fieldpath.NewSet()
 	explicit, _ := object.Annotation(manifest, prefix, "delete-policy")
 	for key, value := range live.GetAnnotations() {
 		policy := component.PolicyOn(map[string]string{key: value}, prefix)
+		// The policy may keep the object in a destroy, in a prune, or in both.
 		protects := policy.Keeps(true) || policy.Keeps(false)
 		_, inManifest := manifest[key]
+		// The manifest's delete policy also wins over one that has the provider's other prefix.
 		overruled := explicit != "" && object.IsOurKey(key, prefix)
 		if protects && !inManifest && !overruled {
 			protecting.Insert(fieldpath.MakePathOrDie("metadata", "annotations", key))
@@ -35,6 +38,7 @@ func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, ma
 	if protecting.Empty() {
 		return protecting
 	}
+
 	ofAnnotators := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return !slices.Contains(annotators, entry.Manager)
 	})
@@ -45,13 +49,15 @@ func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, ma
 	return protecting.Intersection(byHand)
 }
 
-// withoutProtectors returns an object with the managers of a live one, except those that have only set [ManualDeletePolicies].
-// Such a manager stays permanently, and must not cost each plan a rendering.
-func withoutProtectors(s *session.Access, live *unstructured.Unstructured) *unstructured.Unstructured {
+// withoutPolicyManagers returns an object with the field managers of a live one, except those that have only set
+// [ManualDeletePolicies]. Such a manager stays permanently. If it counted as an edit, it would cost each plan a
+// rendering. Only the managers of the result are of use.
+func withoutPolicyManagers(s *session.Access, live *unstructured.Unstructured) *unstructured.Unstructured {
 	manual := ManualDeletePolicies(s, live, nil)
 	if manual.Empty() {
 		return live
 	}
+
 	rest := &unstructured.Unstructured{}
 	rest.SetManagedFields(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		own, err := cluster.FieldsOf(entry)

@@ -39,7 +39,7 @@ func TestWhichAnnotationsAreManualDeletePolicies(t *testing.T) {
 		if got := ManualDeletePolicies(s, live, map[string]string{c.inManifest: "delete"}).Equals(written); got != c.want {
 			t.Errorf("%s: it stays: %t, want %t", name, got, c.want)
 		}
-		if c.want && IsEdited(s, withoutProtectors(s, live)) {
+		if c.want && IsEdited(s, withoutPolicyManagers(s, live)) {
 			t.Errorf("%s: it makes plans render", name)
 		}
 	}

@@ -13,13 +13,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// HasData is [loss.DataOwner.HasData] for a live object, which may be nil. It reads PVCs only for a custom resource.
+// HasData reports whether a live object holds data, like a bound PVC, or a custom resource that owns PVCs; see
+// [loss.DataOwner.HasData]. live may be nil. It reads PVCs only for a custom resource.
 func HasData(
 	ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, live *unstructured.Unstructured,
 ) (bool, error) {
 	if live == nil {
 		return false, nil
 	}
+
 	dataOwner := loss.DataOwnerOf(live, s.Options.FieldManager)
 	if loss.IsCustom(dataOwner.ID.GroupKind()) {
 		if err := pvcs.FindOwned(ctx, s.Cluster, &dataOwner); err != nil {
@@ -29,7 +31,8 @@ func HasData(
 	return dataOwner.HasData(), nil
 }
 
-// AddOwnedPVCs gives the snapshots of custom resources their PVCs, and drops those that own none.
+// AddOwnedPVCs gives the custom resources among dataOwners the PVCs that they own, such as those of a database. It
+// deletes the entries of the custom resources that own none, and leaves those of other kinds as they are.
 func AddOwnedPVCs(
 	ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, dataOwners map[string]loss.Snapshot,
 ) error {
@@ -37,12 +40,16 @@ func AddOwnedPVCs(
 		if !loss.IsCustom(snapshot.ID.GroupKind()) {
 			continue
 		}
+
 		err := pvcs.FindOwned(ctx, s.Cluster, &snapshot.DataOwner)
-		// A broken operator must not stop the plan that repairs it. PVCs that no plan names stay.
+		// A kind between the custom resource and a PVC may be unreadable, because its operator is broken. That must not
+		// stop the plan that repairs it. The PVCs that could not be traced are safe: no apply deletes what no plan
+		// names.
 		_, unreadable := errors.AsType[*cluster.UnreadableOwnersError](err)
 		if err != nil && !unreadable {
 			return s.ConnectionError(err)
 		}
+
 		ReadPVCPolicies(s, snapshot.PVCs)
 		dataOwners[key] = snapshot
 		if !snapshot.OwnsPVCs() {
@@ -58,10 +65,12 @@ func AddOwnedPVCs(
 func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) map[string]loss.Snapshot {
 	owners := map[string]loss.Snapshot{}
 	for _, item := range inventory {
+		// The component deletes no object of others, and has already deleted a purged one.
 		if loss.IsCustom(item.ID.GroupKind()) && !item.OwnedByOthers && !item.Purged() {
 			owners[item.Key] = loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID}}
 		}
 	}
+
 	err := AddOwnedPVCs(ctx, s, &cluster.PVCLists{OwnerTimeout: s.ReadTimeout}, owners)
 	if err != nil || len(owners) == 0 {
 		return nil

@@ -13,10 +13,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// OwnershipOf says whether a live object belongs to the component, to somebody else, or to nobody.
-// An owner of this provider does not count if its record is gone or no longer lists the object, or
-// if it is the same component with another cluster id. Objects that a controller owns are foreign, unless
-// the component has applied them. item is nil if the inventory does not list the object.
+// OwnershipOf says whether a live object belongs to the component, to somebody else, or to nobody. live is nil if the
+// object does not exist, and item is nil if the inventory does not list it.
 func OwnershipOf(
 	ctx context.Context, s *session.Access, live *unstructured.Unstructured, item *record.Item,
 	owner component.Owner, c component.Component,
@@ -24,23 +22,31 @@ func OwnershipOf(
 	if live == nil {
 		return component.Absent, nil
 	}
-	has := s.OwnerLabels().OwnerOf(live)
-	_, namespace, name, ok := has.ParseID()
+
+	liveOwner := s.OwnerLabels().OwnerOf(live)
+	_, namespace, name, ok := liveOwner.ParseID()
 	sameComponent := ok && namespace == c.Namespace && name == c.Name
 	// Most controllers copy labels to the objects that they create, so the label alone is not enough there.
-	mayBeCopy := has.Controller != "" && has.ID != owner.ID
+	mayBeCopy := liveOwner.Controller != "" && liveOwner.ID != owner.ID
+
+	// The order matters: an object that the component has applied stays its own when a controller becomes its owner.
+	// Any other object with a controller is foreign, even without a label.
 	ours, err := record.Owns(ctx, s, owner, item, live)
 	switch {
 	case err != nil:
 		return component.Foreign, err
 	case ours && !mayBeCopy, ours && item.WasAppliedTo(s, live):
 		return component.Ours, nil
-	case has.Controller != "":
+	case liveOwner.Controller != "":
 		return component.Foreign, nil
-	case has.Hash == "", sameComponent:
+	case liveOwner.Hash == "", sameComponent:
+		// The object has no ownership label, or that of this component with another cluster ID, as after a restore
+		// into a new cluster.
 		return component.Unowned, nil
 	}
-	listed, err := record.MayList(ctx, s, has, object.IDOf(live))
+
+	// The label names another owner. That does not count if its record is gone, or no longer lists the object.
+	listed, err := record.MayList(ctx, s, liveOwner, object.IDOf(live))
 	if listed {
 		return component.Foreign, err
 	}
@@ -61,13 +67,18 @@ func ReadOwnerships(s *session.Access, rec *record.Record, live LiveObjects) {
 func ReadOwnership(s *session.Access, item *record.Item, live *unstructured.Unstructured, ofChart bool) {
 	item.Adopted = item.Adopted || s.OwnerLabels().IsAdopted(live)
 	item.Controlled = metav1.GetControllerOf(live) != nil
+
+	// Somebody may have annotated the live object with a delete policy. A valid one that keeps the object counts, but
+	// "delete" does not take away the protection in the record.
 	defaults := component.Defaults{Delete: item.DeletePolicy}
 	policies, problems := component.PoliciesOf(live, s.Options.AnnotationPrefix, defaults)
 	if len(problems) == 0 && policies.DeleteExplicit && policies.Delete != component.DeleteDelete {
 		item.DeletePolicy = record.Strictest(*item, policies.Delete)
 		item.DeleteExplicit = true
 	}
-	// Helm does not prune an object whose live annotation keeps it, whatever the manifest says.
+
+	// Helm does not prune an object with a live "helm.sh/resource-policy: keep", whatever the manifest says. The same
+	// holds here for the objects of a chart or a release, and for an annotation that somebody has set with kubectl.
 	annotations := live.GetAnnotations()
 	followsHelm := ofChart || release.Of(annotations) != "" || !ManualDeletePolicies(s, live, nil).Empty()
 	if followsHelm && component.PolicyOn(annotations, s.Options.AnnotationPrefix) == component.DeleteOrphan {

@@ -21,8 +21,8 @@ func IsAllowed(ctx context.Context, s *session.Access, access cluster.Permission
 	return allowed || err != nil
 }
 
-// CheckImpersonation returns an error if the provider's user has no permission to impersonate the
-// service account. Every request would fail.
+// CheckImpersonation returns an error if the provider's user has no permission to impersonate the component's
+// service account, if it has one. Every request would fail.
 func CheckImpersonation(ctx context.Context, s *session.Access) error {
 	impersonate := cluster.Permission{
 		Verb:      "impersonate",
@@ -33,6 +33,7 @@ func CheckImpersonation(ctx context.Context, s *session.Access) error {
 	if s.Account.Name == "" || IsAllowed(ctx, s.AsProvider(), impersonate) {
 		return nil
 	}
+
 	return session.MissingPermission(fmt.Errorf(
 		"the provider's user has no permission to impersonate the service account %s in namespace %s. There, grant it a Role with "+
 			"apiGroups: [\"\"], resources: [serviceaccounts], verbs: [impersonate], resourceNames: [%s]. Nothing was changed",

@@ -13,13 +13,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Resolve adds what only the cluster knows: how the types are served, and the namespace of objects
-// whose scope the plan did not know. It also returns the objects whose kind is not served.
+// Resolve adds to the rendered objects what only the cluster knows: how their types are served, and the namespace of
+// those whose scope the plan did not know. An object whose kind is not served stays as it is, and is also returned in
+// the map.
 func Resolve(
 	ctx context.Context, s *session.Access, c component.Component, wants []*component.Want,
 ) ([]*component.Want, map[object.ID]*cluster.NotServedError, error) {
 	resolved := make([]*component.Want, 0, len(wants))
 	unserved := map[object.ID]*cluster.NotServedError{}
+
+	// Discovery is asked once for each kind.
 	answers := map[schema.GroupVersionKind]error{}
 	types := map[schema.GroupVersionKind]object.Type{}
 	for _, want := range wants {
@@ -28,10 +31,12 @@ func Resolve(
 			resolved = append(resolved, want)
 			continue
 		}
+
 		gvk := want.Object.GroupVersionKind()
 		if _, asked := answers[gvk]; !asked {
 			types[gvk], answers[gvk] = s.Cluster.Catalog.TypeFor(ctx, gvk)
 		}
+
 		err := answers[gvk]
 		var notServed *cluster.NotServedError
 		if errors.As(err, &notServed) {
@@ -47,7 +52,8 @@ func Resolve(
 	return resolved, unserved, nil
 }
 
-// WithType returns a copy of want with its type, and with a namespace if the type needs one.
+// WithType returns a copy of a rendered object with its type. A namespaced object without a namespace gets the given
+// one, and a cluster-scoped object loses any that its manifest has.
 func WithType(want *component.Want, served object.Type, namespace string) *component.Want {
 	known := *want
 	known.Type = served

@@ -15,7 +15,8 @@ type Watched struct {
 	ID object.ID
 	// Version is the API version in which to read the object, without the group.
 	Version string
-	// Others means that the object lacks the owner's label: it belongs to somebody else, or a controller has overwritten it.
+	// Others means that the object lacks the owner's label: it belongs to somebody else, or a controller has
+	// overwritten it. Such an object gets a watch of its own, by name.
 	Others bool
 }
 
@@ -33,6 +34,7 @@ func Watch(ctx context.Context, s *session.Access, owner component.Owner, object
 			selections = append(selections, selected)
 			continue
 		}
+
 		for _, selector := range s.OwnerLabels().Selectors(owner) {
 			selected.Labels = selector
 			isSame := func(other cluster.Selection) bool { return sameObjects(selected, other) }

@@ -52,8 +52,11 @@ func (s *secretStore) writeError(name string, err error) error {
 	}
 	advice := "Ask an administrator to exempt Secrets of the type " + secretType + ". " +
 		"If the Secret exists and only lacks a label or an annotation, you can add that with kubectl."
-	if cluster.IsTaken(err) {
+	quotaExceeded := cluster.IsTaken(err)
+	if quotaExceeded {
 		advice = "Raise the quota, or delete a Secret that you no longer need."
 	}
-	return fault.ComponentErrorf("Admission denies a Secret of the provider", "The %s cannot be written: %s. %s", secret, cluster.Message(err, true), advice)
+	const isSecret = true
+	return fault.ComponentErrorf("Admission denies a Secret of the provider",
+		"The %s cannot be written: %s. %s", secret, cluster.Message(err, isSecret), advice)
 }

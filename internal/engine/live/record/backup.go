@@ -91,7 +91,9 @@ func (s *BackupStore) Save(ctx context.Context, backup *Backup) error {
 	doc := document{
 		content: backup,
 		labels: map[string]string{
-			managedByLabel: managedBy, instanceLabel: backup.Record.Instance, ownerLabel: ownerHash(backup.Record.OwnerID),
+			managedByLabel: managedBy,
+			instanceLabel:  backup.Record.Instance,
+			ownerLabel:     ownerHash(backup.Record.OwnerID),
 		},
 	}
 	err := s.save(ctx, doc)

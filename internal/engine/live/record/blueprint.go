@@ -107,13 +107,20 @@ func (s *BlueprintStore) LoadVersion(ctx context.Context, digest string) (map[st
 }
 
 // SaveVersion writes the files of a version, unless they exist.
-func (s *BlueprintStore) SaveVersion(ctx context.Context, blueprint *Blueprint, digest string, files map[string]string) error {
+func (s *BlueprintStore) SaveVersion(
+	ctx context.Context, blueprint *Blueprint, digest string, files map[string]string,
+) error {
 	if existing, err := s.LoadVersion(ctx, digest); err != nil || maps.Equal(existing, files) {
 		return err
 	}
 	return s.version(digest).save(ctx, document{
-		content: versionContent{Schema: SchemaVersion, Digest: digest, Files: files, ProviderVersion: blueprint.ProviderVersion},
-		labels:  map[string]string{managedByLabel: managedBy, instanceLabel: blueprint.Instance},
+		content: versionContent{
+			Schema:          SchemaVersion,
+			Digest:          digest,
+			Files:           files,
+			ProviderVersion: blueprint.ProviderVersion,
+		},
+		labels: map[string]string{managedByLabel: managedBy, instanceLabel: blueprint.Instance},
 	})
 }
 

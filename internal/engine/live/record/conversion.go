@@ -38,7 +38,9 @@ func (c Conversions) Respelled(want *component.Want) Conversions {
 	for pointer, sent := range c {
 		value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
 		_, same := object.OtherReading(value, sent)
-		if texts := variableTexts(want, pointer); same && len(texts) > 0 && !slices.Contains(texts, sent) {
+		texts := variableTexts(want, pointer)
+		hasOtherSpelling := len(texts) > 0 && !slices.Contains(texts, sent)
+		if same && hasOtherSpelling {
 			changed[pointer] = texts[0]
 		}
 	}
@@ -53,8 +55,12 @@ func (v MaskedValue) IsRespelled(key []byte, want *component.Want, pointer strin
 	value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
 	_, isString := value.(string)
 	texts := variableTexts(want, pointer)
-	return !isString && len(texts) > 0 && object.KeyedHash(key, object.LeafText(value)) == v.Hash &&
-		!slices.ContainsFunc(texts, func(text string) bool { return object.KeyedHash(key, text) == v.Sent })
+	if isString || len(texts) == 0 {
+		return false
+	}
+	sameValue := object.KeyedHash(key, object.LeafText(value)) == v.Hash
+	wasSent := func(text string) bool { return object.KeyedHash(key, text) == v.Sent }
+	return sameValue && !slices.ContainsFunc(texts, wasSent)
 }
 
 // IsSentAsText reports whether a field has the text of a variable that could also be a number or a boolean.

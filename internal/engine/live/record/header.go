@@ -43,8 +43,10 @@ func (h Header) String() string { return h.Namespace + "/" + h.Name }
 // annotations returns the annotations with the content of the header.
 func (r *Record) annotations() map[string]string {
 	annotations := map[string]string{
-		phaseAnnotation: string(r.Phase), reasonAnnotation: r.Reason,
-		appliesAnnotation: fmt.Sprint(r.Counts.Applies), errorsAnnotation: fmt.Sprint(r.Counts.Errors),
+		phaseAnnotation:   string(r.Phase),
+		reasonAnnotation:  r.Reason,
+		appliesAnnotation: fmt.Sprint(r.Counts.Applies),
+		errorsAnnotation:  fmt.Sprint(r.Counts.Errors),
 	}
 	if len(r.Dependencies) > 0 {
 		annotations[dependenciesAnnotation] = strings.Join(r.Dependencies, ",")
@@ -64,9 +66,8 @@ func Headers(ctx context.Context, c *cluster.Cluster, namespace string) ([]Heade
 // AwaitHeaders watches the headers that [Headers] returns until a condition on all of them holds.
 // It fails if the context ends first.
 func AwaitHeaders(ctx context.Context, c *cluster.Cluster, namespace string, holds func([]Header) bool) error {
-	return c.AwaitMetadata(ctx, SecretType, namespace, managedByLabel+"="+managedBy, func(list []metav1.PartialObjectMetadata) bool {
-		return holds(headersOf(list))
-	})
+	holdsForSecrets := func(list []metav1.PartialObjectMetadata) bool { return holds(headersOf(list)) }
+	return c.AwaitMetadata(ctx, SecretType, namespace, managedByLabel+"="+managedBy, holdsForSecrets)
 }
 
 // headersOf returns the headers of records. Further chunks of a record have none.
@@ -78,7 +79,12 @@ func headersOf(list []metav1.PartialObjectMetadata) []Header {
 		if !isRecord || phase == "" {
 			continue
 		}
-		header := Header{Namespace: secret.Namespace, Name: name, Phase: Phase(phase), Reason: secret.Annotations[reasonAnnotation]}
+		header := Header{
+			Namespace: secret.Namespace,
+			Name:      name,
+			Phase:     Phase(phase),
+			Reason:    secret.Annotations[reasonAnnotation],
+		}
 		if text := secret.Annotations[dependenciesAnnotation]; text != "" {
 			header.Dependencies = strings.Split(text, ",")
 		}

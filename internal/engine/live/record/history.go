@@ -31,7 +31,9 @@ func (r *Record) HistoryWith(result string, at time.Time) []Entry {
 
 // HistoryWithCause is [Record.HistoryWith] for a failed apply. A failure for another cause gets its own entry.
 func (r *Record) HistoryWithCause(result, cause string, at time.Time) []Entry {
-	if last := r.lastEntry(); last.Revision == r.Revision && last.Result == result && last.Cause == cause {
+	last := r.lastEntry()
+	repeatsLast := last.Revision == r.Revision && last.Result == result && last.Cause == cause
+	if repeatsLast {
 		return r.History
 	}
 	recent := r.History[max(0, len(r.History)+1-historyLength):]
@@ -51,7 +53,8 @@ func (r *Record) HistoryWithCause(result, cause string, at time.Time) []Entry {
 func (r *Record) LastCause() string {
 	last := r.lastEntry()
 	isRolledBack := last.Result == ReasonRolledBack && (r.Phase == Ready || r.Phase == Error)
-	if isRolledBack || last.Result == r.Reason {
+	isStillFailed := last.Result == r.Reason
+	if isRolledBack || isStillFailed {
 		return last.Cause
 	}
 	return ""

@@ -22,7 +22,8 @@ func HookStep(event, key string) string { return event + " " + key }
 
 // AwaitsHook reports whether an object still has to run for some event.
 func (h HookRun) AwaitsHook(key string) bool {
-	return slices.ContainsFunc(h.Pending, func(step string) bool { return strings.HasSuffix(step, HookStep("", key)) })
+	withoutEvent := HookStep("", key)
+	return slices.ContainsFunc(h.Pending, func(step string) bool { return strings.HasSuffix(step, withoutEvent) })
 }
 
 // Finish notes that a step or an event has finished.
@@ -55,7 +56,8 @@ func hooksAsSteps(r *Record) {
 		// An object that was never applied has no text. If it is a hook, it runs for that reason.
 		content, _ := object.DecodeCanonical(item.Planned)
 		_, item.Hook = jsonvalue.ValueAt(content, "/metadata/annotations/helm.sh~1hook")
-		if item.Hook && slices.Contains([]ItemPhase{Scheduled, Creating, Updating}, item.Phase) {
+		unfinished := slices.Contains([]ItemPhase{Scheduled, Creating, Updating}, item.Phase)
+		if item.Hook && unfinished {
 			item.Phase = Scheduled
 			for _, event := range events {
 				r.HookRun.Pending = append(r.HookRun.Pending, event, HookStep(event, item.Key))

@@ -39,10 +39,14 @@ func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 
 func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 	private := &prior.Private
-	prior.Objects, prior.Changes = renamed(prior.Objects, keys), renamed(prior.Changes, keys)
-	private.ManifestDigests, private.MaskedValues = renamed(private.ManifestDigests, keys), renamed(private.MaskedValues, keys)
-	private.Live, private.MovesTo = renamed(private.Live, keys), renamed(private.MovesTo, keys)
-	private.DataOwners, private.SecretFields = renamed(private.DataOwners, keys), renamed(private.SecretFields, keys)
+	prior.Objects = renamed(prior.Objects, keys)
+	prior.Changes = renamed(prior.Changes, keys)
+	private.ManifestDigests = renamed(private.ManifestDigests, keys)
+	private.MaskedValues = renamed(private.MaskedValues, keys)
+	private.Live = renamed(private.Live, keys)
+	private.MovesTo = renamed(private.MovesTo, keys)
+	private.DataOwners = renamed(private.DataOwners, keys)
+	private.SecretFields = renamed(private.SecretFields, keys)
 	private.Inventory = slices.Clone(private.Inventory)
 	for i, item := range private.Inventory {
 		if id, has := keys[item.Key]; has {
@@ -58,12 +62,14 @@ func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 }
 
 func recordWithKeys(rec Record, keys map[string]object.ID) *Record {
-	rec.ManifestDigests, rec.MaskedValues = renamed(rec.ManifestDigests, keys), renamed(rec.MaskedValues, keys)
+	rec.ManifestDigests = renamed(rec.ManifestDigests, keys)
+	rec.MaskedValues = renamed(rec.MaskedValues, keys)
 	rec.Inventory = slices.Clone(rec.Inventory)
 	rec.HelmGeneratedFields = slices.Clone(rec.HelmGeneratedFields)
 	for i, item := range rec.Inventory {
 		if id, has := keys[item.Key]; has {
-			rec.Inventory[i].Key, rec.Inventory[i].Planned = id.String(), inNamespace(item.Planned, id.Namespace)
+			rec.Inventory[i].Key = id.String()
+			rec.Inventory[i].Planned = inNamespace(item.Planned, id.Namespace)
 		}
 	}
 	for i, field := range rec.HelmGeneratedFields {

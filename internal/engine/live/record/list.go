@@ -43,7 +43,9 @@ func List(ctx context.Context, c *cluster.Cluster, namespace string) ([]*Record,
 }
 
 // parse reads a record from Secrets that are known. A chunk that is missing there is new.
-func (s *Store) parse(ctx context.Context, secret *unstructured.Unstructured, known map[string]*unstructured.Unstructured, rec *Record) error {
+func (s *Store) parse(
+	ctx context.Context, secret *unstructured.Unstructured, known map[string]*unstructured.Unstructured, rec *Record,
+) error {
 	content, _, err := s.content(secret, func(chunk string) (*unstructured.Unstructured, error) {
 		if part := known[s.namespace+"/"+chunk]; part != nil {
 			return part, nil

@@ -20,7 +20,9 @@ import (
 // Owns reports whether a live object belongs to an owner. Either it has the owner's label, or it is the object of an item
 // whose ownership labels a controller has overwritten (rules-ownership.md, "Ownership"). item is nil if the
 // inventory has none.
-func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *Item, live metav1.Object) (bool, error) {
+func Owns(
+	ctx context.Context, s *session.Access, owner component.Owner, item *Item, live metav1.Object,
+) (bool, error) {
 	has := s.OwnerLabels().OwnerOf(live)
 	switch {
 	case has.Hash == owner.Hash:
@@ -29,7 +31,8 @@ func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *I
 		return false, nil
 	case has.Hash == "":
 		// A removal leaves no trace of its author. But a controller that replaces the metadata also drops the annotation.
-		return live.GetAnnotations()[s.OwnerLabels().Owner()] == "" && wasTakenOverByController(s, live), nil
+		lostAnnotation := live.GetAnnotations()[s.OwnerLabels().Owner()] == ""
+		return lostAnnotation && wasTakenOverByController(s, live), nil
 	case has.ID == owner.ID:
 		return IsOwnerLabelSetByController(s, live), nil
 	}
@@ -51,17 +54,26 @@ func (i *Item) WasApplied() bool {
 	if i == nil || i.OwnedByOthers {
 		return false
 	}
-	return i.UID != "" || i.Planned != "" && !i.IsUnwritten()
+	hasWrittenManifest := i.Planned != "" && !i.IsUnwritten()
+	return i.UID != "" || hasWrittenManifest
 }
 
 // IsUnwritten reports whether the record has a planned text that no apply has written. That holds for hooks that have
 // never run, and for the objects of a Helm release.
-func (i *Item) IsUnwritten() bool { return i.Planned != "" && i.Phase != "" && i.LastApplied.IsZero() }
+func (i *Item) IsUnwritten() bool {
+	return i.Planned != "" && i.Phase != "" && i.LastApplied.IsZero()
+}
 
 // WasAppliedTo reports whether a live object is that of an item, and no other object with the same name. Without a
 // UID, the provider must still manage one of its fields. The item may be nil.
 func (i *Item) WasAppliedTo(s *session.Access, live metav1.Object) bool {
-	return i.WasApplied() && (i.UID == live.GetUID() || i.UID == "" && !LastWrite(s, live).IsZero())
+	if !i.WasApplied() {
+		return false
+	}
+	if i.UID == live.GetUID() {
+		return true
+	}
+	return i.UID == "" && !LastWrite(s, live).IsZero()
 }
 
 // HasCopiedOwnerLabels reports whether the ownership labels of an object are only a controller's copy, and so name
@@ -89,13 +101,19 @@ func MayList(ctx context.Context, s *session.Access, owner component.LiveOwner, 
 	if isClosed(err) {
 		return true, nil
 	}
-	return err != nil || rec != nil && rec.OwnerID == owner.ID && rec.Find(id) != nil, err
+	if err != nil {
+		return true, err
+	}
+	isOwnersRecord := rec != nil && rec.OwnerID == owner.ID
+	return isOwnersRecord && rec.Find(id) != nil, nil
 }
 
 // WasTakenOver reports whether another component has applied an object later than an owner. Once a controller has
 // overwritten the ownership labels, only the records tell. If it cannot read all of them, it reads those of the
 // owner's namespace.
-func WasTakenOver(ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured) (bool, error) {
+func WasTakenOver(
+	ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured,
+) (bool, error) {
 	records, err := List(ctx, s.ProviderCluster(), "")
 	if isClosed(err) {
 		_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.ParseID()
@@ -107,7 +125,8 @@ func WasTakenOver(ctx context.Context, s *session.Access, owner component.Owner,
 	last := owner.ID
 	at := time.Time{}
 	for _, rec := range records {
-		if item := rec.Find(object.IDOf(live)); item.WasAppliedTo(s, live) && item.LastApplied.After(at) {
+		item := rec.Find(object.IDOf(live))
+		if item.WasAppliedTo(s, live) && item.LastApplied.After(at) {
 			last = rec.OwnerID
 			at = item.LastApplied
 		}
@@ -137,9 +156,14 @@ func wasTakenOverByController(s *session.Access, live metav1.Object) bool {
 	}
 	ours := LastWrite(s, live)
 	deployed := slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return s.Managers().Of(entry) == fieldmanager.Tool && entry.Subresource == "" && entry.Time != nil && !entry.Time.Time.Before(ours)
+		isDeployment := s.Managers().Of(entry) == fieldmanager.Tool && entry.Subresource == ""
+		return isDeployment && entry.Time != nil && !entry.Time.Time.Before(ours)
 	})
-	return !deployed && isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "ownerReferences", fieldpath.KeyByFields("uid", string(ref.UID))))
+	if deployed {
+		return false
+	}
+	refPath := fieldpath.MakePathOrDie("metadata", "ownerReferences", fieldpath.KeyByFields("uid", string(ref.UID)))
+	return isOfControllers(s, live, refPath)
 }
 
 // LastWrite returns when the provider has last changed an object; zero if it manages none of its fields.

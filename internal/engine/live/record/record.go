@@ -249,7 +249,13 @@ func ReferencesOf(c component.Component) []Reference {
 	var all []Reference
 	add := func(field string, references []component.Reference) {
 		for _, ref := range references {
-			all = append(all, Reference{Field: field, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Key: ref.Key})
+			all = append(all, Reference{
+				Field:     field,
+				Kind:      ref.Kind,
+				Namespace: ref.Namespace,
+				Name:      ref.Name,
+				Key:       ref.Key,
+			})
 		}
 	}
 	add(component.ValuesFromInput, c.ValuesFrom)
@@ -304,7 +310,8 @@ type MaskedValue struct {
 
 // ChangedUnseen reports whether a value differs from a former one although it has the same version.
 func (v MaskedValue) ChangedUnseen(former MaskedValue) bool {
-	return v.Version == former.Version && v.Hash != "" && former.Hash != "" && v.Hash != former.Hash
+	bothKnown := v.Hash != "" && former.Hash != ""
+	return v.Version == former.Version && bothKnown && v.Hash != former.Hash
 }
 
 // Hook is an object that is applied when the component is deleted or tested. It is stored completely,

@@ -25,5 +25,8 @@ func (r *Record) TakesOver(release string) bool {
 // MaySkip reports whether an item comes from the folder crds/ of a Helm release, and no apply has taken it over.
 // Helm records these objects even with --skip-crds, so they may belong to the platform.
 func (r *Record) MaySkip(item Item) bool {
-	return TakingOver(r) && r.ReleaseCRDs[item.Key] && item.Changed == "" && item.DeletePolicy == component.DeleteOrphan
+	isFromCRDFolder := TakingOver(r) && r.ReleaseCRDs[item.Key]
+	neverApplied := item.Changed == ""
+	staysInCluster := item.DeletePolicy == component.DeleteOrphan
+	return isFromCRDFolder && neverApplied && staysInCluster
 }

@@ -37,7 +37,8 @@ func (s Stamper) Stamped(wants []*component.Want) []*component.Want {
 	stamped := make([]*component.Want, len(wants))
 	for i, want := range wants {
 		known := *want
-		known.Content, known.Digest = s.content(want), s.Stamp(want)
+		known.Content = s.content(want)
+		known.Digest = s.Stamp(want)
 		stamped[i] = &known
 	}
 	return stamped

@@ -46,7 +46,11 @@ func (s *Store) Save(ctx context.Context, rec *Record) error {
 	return s.save(ctx, document{
 		content:     rec,
 		annotations: rec.annotations(),
-		labels:      map[string]string{managedByLabel: managedBy, instanceLabel: rec.Instance, ownerLabel: ownerHash(rec.OwnerID)},
+		labels: map[string]string{
+			managedByLabel: managedBy,
+			instanceLabel:  rec.Instance,
+			ownerLabel:     ownerHash(rec.OwnerID),
+		},
 	})
 }
 

@@ -29,12 +29,14 @@ func IgnoreAutoscaled(items []record.Item) {
 		}
 		content, _ := object.DecodeCanonical(item.Planned)
 		// A masked number may be zero.
-		if replicas, set := jsonvalue.ValueAt(content, object.Replicas); !set || fields.IsMasked(replicas) || object.HasNoReplicas(content) {
+		replicas, set := jsonvalue.ValueAt(content, object.Replicas)
+		if !set || fields.IsMasked(replicas) || object.HasNoReplicas(content) {
 			continue
 		}
 		jsonvalue.SetValueAt(content, object.Replicas, fields.IgnoredMask)
 		if text, err := object.EncodeForState(content); err == nil {
-			item.Planned, item.Ignored = text, append(slices.Clip(item.Ignored), object.Replicas)
+			item.Planned = text
+			item.Ignored = append(slices.Clip(item.Ignored), object.Replicas)
 		}
 	}
 }

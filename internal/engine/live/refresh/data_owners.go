@@ -65,7 +65,8 @@ func (r *refresher) unrecordedData(ctx context.Context) observe.LiveObjects {
 		})
 	found := observe.LiveObjects{}
 	for _, item := range items {
-		if live := listed[item.ID]; live != nil && r.in.Access.OwnerLabels().OwnerOf(live).Hash == r.in.Owner.Hash {
+		live := listed[item.ID]
+		if live != nil && r.in.Access.OwnerLabels().OwnerOf(live).Hash == r.in.Owner.Hash {
 			found[item.ID] = live
 		}
 	}
@@ -78,6 +79,9 @@ func (r *refresher) mayLosePVCs(dataOwner loss.DataOwner) bool {
 	if dataOwner.ID.GroupKind() != object.StatefulSetKind {
 		return false
 	}
+	if dataOwner.Rules.DeletesPVCs() || dataOwner.Rules.DeletesSurplusPVCs() {
+		return true
+	}
 	namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: dataOwner.ID.Namespace}
-	return dataOwner.Rules.DeletesPVCs() || dataOwner.Rules.DeletesSurplusPVCs() || r.in.Record.Find(namespace) != nil
+	return r.in.Record.Find(namespace) != nil
 }

@@ -39,7 +39,8 @@ func hasOwnPods(item record.Item) bool {
 
 // isDeletedByUs asks for the purge order, because the hooks of a Helm release count as purged although they exist.
 func isDeletedByUs(item record.Item) bool {
-	return item.Purged() && item.PurgeOrder != nil || item.Phase == record.ItemDeleting
+	purgedByApply := item.Purged() && item.PurgeOrder != nil
+	return purgedByApply || item.Phase == record.ItemDeleting
 }
 
 // warnOfDeletedPVCs names the PVCs that somebody else has deleted, before all other warnings. Such a PVC stays
@@ -69,7 +70,8 @@ func (r *refresher) warnOfDeletedPVCs(ctx context.Context, live observe.LiveObje
 		gone = nil // The warning about the restore covers them.
 	}
 	if len(terminating)+len(gone) > 0 {
-		r.result.Warnings = slices.Insert(r.result.Warnings, 0, deletedPVCsWarning(r.in.Component, slices.Sorted(maps.Values(terminating)), gone))
+		warning := deletedPVCsWarning(r.in.Component, slices.Sorted(maps.Values(terminating)), gone)
+		r.result.Warnings = slices.Insert(r.result.Warnings, 0, warning)
 	}
 	return nil
 }
@@ -94,7 +96,8 @@ func (r *refresher) terminatingMounts(ctx context.Context, live observe.LiveObje
 					continue
 				}
 				if own := r.in.Record.Find(id); own == nil || !isDeletedByUs(*own) {
-					lines[id] = fmt.Sprintf(" %s   is being deleted; a volume of %s", mount.Printed(id, item.ID, item.Planned), item.Key)
+					name := mount.Printed(id, item.ID, item.Planned)
+					lines[id] = fmt.Sprintf(" %s   is being deleted; a volume of %s", name, item.Key)
 				}
 			}
 		}
@@ -109,9 +112,11 @@ func deletedPVCsWarning(id component.Identity, terminating, gone []string) fault
 		lines = append(lines, " "+fault.SavePVCAdvice)
 	}
 	if len(gone) > 0 {
-		lines = append(lines, " A new PVC does not get the former data by itself. Before you apply, look for a Released volume with kubectl get pv. "+
-			"If there is one, follow "+fault.SavePVCGuide+".")
+		lines = append(lines,
+			" A new PVC does not get the former data by itself. Before you apply, look for a Released volume with kubectl get pv. "+
+				"If there is one, follow "+fault.SavePVCGuide+".")
 	}
-	title := fmt.Sprintf("%s of component %s %s deleted", phrase.Counted(count, "PVC", "PVCs"), id, phrase.Plural(count, "has been", "have been"))
+	title := fmt.Sprintf("%s of component %s %s deleted",
+		phrase.Counted(count, "PVC", "PVCs"), id, phrase.Plural(count, "has been", "have been"))
 	return fault.Warning{Title: title, Lines: lines}
 }

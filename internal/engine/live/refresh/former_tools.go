@@ -20,7 +20,8 @@ func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObj
 		return nil
 	}
 	takesOver := func(entry metav1.ManagedFieldsEntry) bool {
-		return observe.IsTakenOver(r.in.Access, entry, true, observe.NoAdoption)
+		const overrides = true
+		return observe.IsTakenOver(r.in.Access, entry, overrides, observe.NoAdoption)
 	}
 	deletable := gitops.Deletable{}
 	for _, item := range r.in.Record.Inventory {

@@ -17,11 +17,15 @@ import (
 
 // PresentData returns [record.Private.DataOwners] as a refresh would find them now. If the cluster does not tell
 // in time, it returns those of the prior state.
-func PresentData(ctx context.Context, s *session.Access, id component.Identity, prior record.Prior) map[string]loss.Snapshot {
+func PresentData(
+	ctx context.Context, s *session.Access, id component.Identity, prior record.Prior,
+) map[string]loss.Snapshot {
 	known := prior.Private.DataOwners
 	rec := record.FromPrivate(id, component.OwnerWithID(prior.Private.Owner), prior)
 	// The objects of a Helm release have no label to be listed by.
-	if s.Cluster == nil || prior.Private.Release != nil || len(dataItems(rec)) == 0 {
+	offline := s.Cluster == nil
+	isHelmRelease := prior.Private.Release != nil
+	if offline || isHelmRelease || len(dataItems(rec)) == 0 {
 		return known
 	}
 	ctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
@@ -39,8 +43,10 @@ func PresentData(ctx context.Context, s *session.Access, id component.Identity, 
 	}
 	r.pvcs.OwnerTimeout = s.ReadTimeout
 	maps.Copy(r.result.DataOwners, known)
-	maps.DeleteFunc(r.result.DataOwners, func(_ string, snapshot loss.Snapshot) bool { return snapshot.ID.GroupKind() != crd.Kind })
-	if r.readData(ctx) != nil {
+	maps.DeleteFunc(r.result.DataOwners, func(_ string, snapshot loss.Snapshot) bool {
+		return snapshot.ID.GroupKind() != crd.Kind
+	})
+	if err := r.readData(ctx); err != nil {
 		return known
 	}
 	return r.result.DataOwners

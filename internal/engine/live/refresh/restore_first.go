@@ -26,7 +26,8 @@ func (r *refresher) warnOfLostRecord(lostSecrets []string) {
 		warning.Lines = append(warning.Lines, r.adviceWithoutBackup()...)
 		r.result.Warnings = slices.Insert(r.result.Warnings, 0, warning)
 	case len(lostSecrets) > 0:
-		r.result.Warnings = slices.Insert(r.result.Warnings, 0, lostSecretsWarning(r.in.Component, secret, lostSecrets))
+		warning := lostSecretsWarning(r.in.Component, secret, lostSecrets)
+		r.result.Warnings = slices.Insert(r.result.Warnings, 0, warning)
 	case !r.result.Gone:
 		apply := "The next apply"
 		if r.in.Prior.Status == record.StatusSuspended {

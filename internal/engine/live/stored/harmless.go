@@ -22,21 +22,29 @@ type fieldTest func(before, after map[string]any) bool
 // violation. The changes alone do not prove that: an added field can give a type to values that had none.
 func isHarmless(before, after map[string]any, changes crd.Changes, validates bool) bool {
 	if !validates {
-		return fieldTest(func(_, _ map[string]any) bool { return true }).holds(before, after, false)
+		anyKeywords := fieldTest(func(_, _ map[string]any) bool { return true })
+		return anyKeywords.holds(before, after, false)
 	}
-	return len(changes.Stricter)+len(changes.Defaults) == 0 && sameHeader(before, after) && fieldTest(onlyRelaxes).holds(before, after, false)
+	if len(changes.Stricter)+len(changes.Defaults) != 0 {
+		return false
+	}
+	return sameHeader(before, after) && fieldTest(onlyRelaxes).holds(before, after, false)
 }
 
 // holds reports whether all fields of a schema stay and pass the test, and no stored value gets its first
 // schema. keepsUnknown means that the field keeps unknown keys, which the items of a list inherit.
 func (test fieldTest) holds(before, after map[string]any, keepsUnknown bool) bool {
-	if before == nil || after == nil || !sameKeywords(before, after, preservesUnknown, embedsResource) || !test(before, after) {
+	if before == nil || after == nil {
+		return false
+	}
+	if !sameKeywords(before, after, preservesUnknown, embedsResource) || !test(before, after) {
 		return false
 	}
 	keepsUnknown = keepsUnknown || before[preservesUnknown] == true
 	was := jsonvalue.MapIn(before, "properties")
 	is := jsonvalue.MapIn(after, "properties")
-	if len(is) > len(was) && (keepsUnknown || before["additionalProperties"] != nil) {
+	acceptedAnyKey := keepsUnknown || before["additionalProperties"] != nil
+	if len(is) > len(was) && acceptedAnyKey {
 		return false
 	}
 	for name := range was {
@@ -45,7 +53,10 @@ func (test fieldTest) holds(before, after map[string]any, keepsUnknown bool) boo
 		}
 	}
 	for keyword, inherited := range map[string]bool{"items": keepsUnknown, "additionalProperties": false} {
-		if !sameKeywords(before, after, keyword) && !test.holds(jsonvalue.MapIn(before, keyword), jsonvalue.MapIn(after, keyword), inherited) {
+		if sameKeywords(before, after, keyword) {
+			continue
+		}
+		if !test.holds(jsonvalue.MapIn(before, keyword), jsonvalue.MapIn(after, keyword), inherited) {
 			return false
 		}
 	}
@@ -54,9 +65,14 @@ func (test fieldTest) holds(before, after map[string]any, keepsUnknown bool) boo
 
 var (
 	// comparedElsewhere are the parts of a field, and the keywords that [crd.Compare] judges in full.
-	comparedElsewhere = []string{"properties", "items", "additionalProperties", "required", "enum", "maxLength", "maxItems", "maxProperties"}
+	comparedElsewhere = []string{
+		"properties", "items", "additionalProperties", "required", "enum", "maxLength", "maxItems", "maxProperties",
+	}
 	// removable are the keywords that do nothing but refuse values.
-	removable = []string{"pattern", "minimum", "maximum", "multipleOf", "minLength", "minItems", "minProperties", "x-kubernetes-validations"}
+	removable = []string{
+		"pattern", "minimum", "maximum", "multipleOf", "minLength", "minItems", "minProperties",
+		"x-kubernetes-validations",
+	}
 )
 
 // onlyRelaxes reports whether a field differs only in ways that are known to be harmless. Any other keyword
@@ -73,9 +89,13 @@ func onlyRelaxes(before, after map[string]any) bool {
 
 // sameHeader compares the fields that a resource has even if its schema does not name them.
 func sameHeader(before, after map[string]any) bool {
-	return sameKeywords(jsonvalue.MapIn(before, "properties"), jsonvalue.MapIn(after, "properties"), "apiVersion", "kind", "metadata")
+	was := jsonvalue.MapIn(before, "properties")
+	is := jsonvalue.MapIn(after, "properties")
+	return sameKeywords(was, is, "apiVersion", "kind", "metadata")
 }
 
 func sameKeywords(before, after map[string]any, keywords ...string) bool {
-	return !slices.ContainsFunc(keywords, func(keyword string) bool { return !equality.Semantic.DeepEqual(before[keyword], after[keyword]) })
+	return !slices.ContainsFunc(keywords, func(keyword string) bool {
+		return !equality.Semantic.DeepEqual(before[keyword], after[keyword])
+	})
 }

@@ -40,8 +40,14 @@ func compile(source map[string]any) *schema {
 	var external apiextensionsv1.JSONSchemaProps
 	var props apiextensions.JSONSchemaProps
 	text, err := json.Marshal(source)
-	if err != nil || json.Unmarshal(text, &external) != nil ||
-		apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&external, &props, nil) != nil {
+	if err != nil {
+		return nil
+	}
+	if err := json.Unmarshal(text, &external); err != nil {
+		return nil
+	}
+	err = apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&external, &props, nil)
+	if err != nil {
 		return nil
 	}
 	structural, err := structuralschema.NewStructural(&props)
@@ -63,7 +69,9 @@ func (s *schema) lost(obj map[string]any, former *schema) []string {
 		return nil
 	}
 	pruned := runtime.DeepCopyJSON(obj)
-	if len(pruning.PruneWithOptions(pruned, s.structural, true, structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})) == 0 {
+	options := structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}
+	unknownFields := pruning.PruneWithOptions(pruned, s.structural, true, options)
+	if len(unknownFields) == 0 {
 		return nil
 	}
 	if former != nil {
@@ -145,10 +153,12 @@ func (s *schema) describe(errs field.ErrorList) []string {
 // from the schema.
 func (s *schema) reason(err *field.Error) string {
 	_, demand, _ := strings.Cut(err.Detail, " in body should ")
+	isDetail := func(text string) bool { return strings.TrimSpace(text) == err.Detail }
 	switch {
 	case strings.HasPrefix(err.Detail, "failed rule: "):
-		return "breaks the rule " + strings.Join(strings.Fields(strings.TrimPrefix(err.Detail, "failed rule: ")), " ")
-	case err.Detail != "" && jsonvalue.ContainsText(s.source, func(text string) bool { return strings.TrimSpace(text) == err.Detail }):
+		rule := strings.TrimPrefix(err.Detail, "failed rule: ")
+		return "breaks the rule " + strings.Join(strings.Fields(rule), " ")
+	case err.Detail != "" && jsonvalue.ContainsText(s.source, isDetail):
 		return "breaks a rule: " + err.Detail
 	case err.Type == field.ErrorTypeRequired:
 		return "is required"

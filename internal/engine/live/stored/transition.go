@@ -27,7 +27,9 @@ func transitions(live, manifest *unstructured.Unstructured, question Question) [
 	was := crd.SchemasOf(live)
 	is := crd.SchemasOf(manifest)
 	livePreserves, _, _ := unstructured.NestedBool(live.Object, "spec", "preserveUnknownFields")
-	if manifestPreserves, says, _ := unstructured.NestedBool(manifest.Object, "spec", "preserveUnknownFields"); manifestPreserves || livePreserves && !says {
+	manifestPreserves, manifestSetsIt, _ := unstructured.NestedBool(manifest.Object, "spec", "preserveUnknownFields")
+	keepsPreserving := livePreserves && !manifestSetsIt
+	if manifestPreserves || keepsPreserving {
 		return nil // The API server neither prunes nor defaults such objects.
 	}
 	read := crd.ReadVersion(live)
@@ -52,7 +54,8 @@ func transitions(live, manifest *unstructured.Unstructured, question Question) [
 		})
 	}
 	for _, version := range slices.Sorted(maps.Keys(is)) {
-		if crd.Serves(live, version) && (crd.Serves(manifest, version) || version == storage) {
+		staysInUse := crd.Serves(manifest, version) || version == storage
+		if crd.Serves(live, version) && staysInUse {
 			add(version, version)
 		}
 	}
@@ -64,7 +67,9 @@ func transitions(live, manifest *unstructured.Unstructured, question Question) [
 }
 
 // lost returns the fields of an object whose values disappear.
-func (t transition) lost(obj map[string]any) []string { return t.after().lost(obj, t.before()) }
+func (t transition) lost(obj map[string]any) []string {
+	return t.after().lost(obj, t.before())
+}
 
 // invalid returns the violations of an object that it does not have yet.
 func (t transition) invalid(ctx context.Context, obj map[string]any) []string {
@@ -82,12 +87,17 @@ func without(all, others []string) []string {
 // Fits reports whether a CRD serves the version of an object, and knows all of its fields.
 func Fits(crdObject, obj *unstructured.Unstructured) bool {
 	version := obj.GroupVersionKind().Version
-	return crd.Serves(crdObject, version) && len(compile(crd.SchemasOf(crdObject)[version]).lost(obj.Object, nil)) == 0
+	if !crd.Serves(crdObject, version) {
+		return false
+	}
+	compiled := compile(crd.SchemasOf(crdObject)[version])
+	return len(compiled.lost(obj.Object, nil)) == 0
 }
 
 // Accepts reports whether an object [Fits] a CRD, and is valid under its schema.
 func Accepts(ctx context.Context, crdObject, obj *unstructured.Unstructured) bool {
 	version := obj.GroupVersionKind().Version
 	compiled := compile(crd.SchemasOf(crdObject)[version])
-	return crd.Serves(crdObject, version) && len(compiled.lost(obj.Object, nil)) == 0 && len(compiled.violations(ctx, obj.Object)) == 0
+	fits := crd.Serves(crdObject, version) && len(compiled.lost(obj.Object, nil)) == 0
+	return fits && len(compiled.violations(ctx, obj.Object)) == 0
 }

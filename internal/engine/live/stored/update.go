@@ -112,7 +112,9 @@ func (u Update) Survey(ctx context.Context, s *session.Access, question Question
 			found.retired.Insert(version)
 		}
 	}
-	if read := crd.ReadVersion(u.Live); read != "" && len(byVersion) == 0 && len(found.Dropped)+len(found.retired) > 0 {
+	read := crd.ReadVersion(u.Live)
+	losesVersion := len(found.Dropped)+len(found.retired) > 0
+	if read != "" && len(byVersion) == 0 && losesVersion {
 		byVersion[read] = nil
 	}
 	for _, version := range slices.Sorted(maps.Keys(byVersion)) {
@@ -138,11 +140,16 @@ func (v *survey) read(ctx context.Context, s *session.Access, version string, ch
 	served := crd.DefinedTypes([]object.Manifest{{Object: v.Live}})[crd.DefinedKind(v.Live).WithVersion(version)]
 	examine := func(obj *unstructured.Unstructured) { v.examine(ctx, obj, changes) }
 	complete, err := cluster.Visit(ctx, s.ProviderCluster(), served, Limit, s.ReadTimeout, examine)
-	mayLose, reason := slices.ContainsFunc(changes, func(t transition) bool { return t.mayLose }), cluster.ReasonOf(err)
-	if ctx.Err() != nil || mayLose && !v.OnlyWarns && (reason == cluster.Unreachable || reason == cluster.Unauthorized) {
+	mayLose := slices.ContainsFunc(changes, func(t transition) bool { return t.mayLose })
+	reason := cluster.ReasonOf(err)
+	wouldHoldBack := mayLose && !v.OnlyWarns
+	connectionFailed := reason == cluster.Unreachable || reason == cluster.Unauthorized
+	if ctx.Err() != nil || (wouldHoldBack && connectionFailed) {
 		return s.ConnectionError(cmp.Or(err, context.Cause(ctx)))
 	}
-	if complete || !mayLose && !slices.ContainsFunc(changes, func(t transition) bool { return t.validates && t.mayInvalidate }) {
+	mayInvalidate := slices.ContainsFunc(changes, func(t transition) bool { return t.validates && t.mayInvalidate })
+	mayBeAffected := mayLose || mayInvalidate
+	if complete || !mayBeAffected {
 		return nil
 	}
 	v.mayLose = v.mayLose || mayLose
@@ -177,7 +184,8 @@ func (v *survey) examine(ctx context.Context, obj *unstructured.Unstructured, ch
 	}
 	for _, entry := range obj.GetManagedFields() {
 		// The operator writes the status, and is usually updated with its CRD.
-		if _, version, _ := strings.Cut(entry.APIVersion, "/"); judges && entry.Subresource == "" && v.retired.Has(version) {
+		_, version, _ := strings.Cut(entry.APIVersion, "/")
+		if judges && entry.Subresource == "" && v.retired.Has(version) {
 			v.add(name, Effect{Text: fmt.Sprintf("%s wrote it as %s, which is no longer served", entry.Manager, version)})
 		}
 	}

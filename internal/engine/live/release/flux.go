@@ -37,7 +37,8 @@ func DropFluxLabels(manifest *unstructured.Unstructured) {
 // FindOwner returns the installed release that the annotations of a live object name; nil if there is none. With
 // targetNamespace, Flux stores the release beside the HelmRelease, unless storageNamespace names a third place.
 func FindOwner(ctx context.Context, c *cluster.Cluster, live *unstructured.Unstructured) (*History, error) {
-	namespace, name := live.GetAnnotations()[NamespaceAnnotation], live.GetAnnotations()[NameAnnotation]
+	namespace := live.GetAnnotations()[NamespaceAnnotation]
+	name := live.GetAnnotations()[NameAnnotation]
 	found, err := findInstalled(ctx, c, namespace, namespace, name)
 	ofFlux := live.GetLabels()[FluxNamespaceLabel]
 	if found != nil || err != nil || ofFlux == "" {
@@ -61,7 +62,9 @@ func FindElsewhere(ctx context.Context, c *cluster.Cluster, namespace, name stri
 	}
 	var storages []string
 	for _, revision := range list {
-		byFlux := slices.ContainsFunc(revision.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == fluxManager })
+		byFlux := slices.ContainsFunc(revision.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
+			return entry.Manager == fluxManager
+		})
 		if byFlux && revision.Namespace != namespace {
 			storages = append(storages, revision.Namespace)
 		}
@@ -83,7 +86,11 @@ func FindElsewhere(ctx context.Context, c *cluster.Cluster, namespace, name stri
 // findInstalled returns the release in a storage namespace, unless it is uninstalled or belongs to another namespace.
 func findInstalled(ctx context.Context, c *cluster.Cluster, storage, namespace, name string) (*History, error) {
 	found, err := Find(ctx, c, storage, name)
-	if found == nil || found.Uninstalled() || namespace != "" && found.Namespace != namespace {
+	if found == nil {
+		return nil, err
+	}
+	ofOtherNamespace := namespace != "" && found.Namespace != namespace
+	if found.Uninstalled() || ofOtherNamespace {
 		return nil, err
 	}
 	return found, nil

@@ -13,7 +13,10 @@ import (
 func (r *Release) LabelledByFlux() (objects []*unstructured.Unstructured) {
 	for document := range strings.SplitSeq(r.Manifest, "\n---") {
 		recorded := &unstructured.Unstructured{}
-		if !strings.Contains(document, FluxNameLabel) || yaml.Unmarshal([]byte(document), &recorded.Object) != nil {
+		if !strings.Contains(document, FluxNameLabel) {
+			continue
+		}
+		if err := yaml.Unmarshal([]byte(document), &recorded.Object); err != nil {
 			continue
 		}
 		if recorded.GetLabels()[FluxNameLabel] != "" {

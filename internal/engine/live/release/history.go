@@ -55,7 +55,9 @@ func historyOf(list []unstructured.Unstructured) (*History, error) {
 		return nil, err
 	}
 	h := &History{Release: newest}
-	h.ByTerraform = slices.ContainsFunc(list, func(secret unstructured.Unstructured) bool { return ByTerraform(&secret) })
+	h.ByTerraform = slices.ContainsFunc(list, func(secret unstructured.Unstructured) bool {
+		return ByTerraform(&secret)
+	})
 	h.WasDeployed = newest.hasSucceeded(list[1:])
 	if newest.Deployed() || !h.WasDeployed {
 		h.addEarlier(list[1:])
@@ -102,9 +104,13 @@ func (r *Release) hasSucceeded(older []unstructured.Unstructured) bool {
 	if r.Status != helm.StatusSuperseded.String() {
 		return r.Deployed()
 	}
-	return !unfinished.MatchString(r.Description) && !slices.ContainsFunc(older, func(secret unstructured.Unstructured) bool {
+	if unfinished.MatchString(r.Description) {
+		return false
+	}
+	olderIsDeployed := slices.ContainsFunc(older, func(secret unstructured.Unstructured) bool {
 		return secret.GetLabels()["status"] == helm.StatusDeployed.String()
 	})
+	return !olderIsDeployed
 }
 
 // numberOf returns the number of the revision in a Secret; zero if it has none.

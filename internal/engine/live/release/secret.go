@@ -98,5 +98,6 @@ func encode(secret *unstructured.Unstructured, revision *helm.Release) error {
 	labels["status"] = revision.Info.Status.String()
 	secret.SetLabels(labels)
 	once := base64.StdEncoding.EncodeToString(packed.Bytes())
-	return unstructured.SetNestedField(secret.Object, base64.StdEncoding.EncodeToString([]byte(once)), "data", contentKey)
+	twice := base64.StdEncoding.EncodeToString([]byte(once))
+	return unstructured.SetNestedField(secret.Object, twice, "data", contentKey)
 }

@@ -11,30 +11,43 @@ import (
 // unknownDigest differs from the digest of every manifest.
 const unknownDigest = "unknown"
 
-// AppliedDigest returns the digest of the manifest that was last applied to an object of the component. Usually the
-// object has it. The item has it if the annotation stays as it is, or if a controller has overwritten it. item may be nil.
-func AppliedDigest(s *session.Access, item *Item, live *unstructured.Unstructured) string {
+// AppliedDigest returns the digest of the manifest that was last applied to an object of the component. Usually an
+// annotation of the live object has it. In the cases of [KeepsDigest], the record's item has it instead.
+// item is nil if the inventory lacks the object.
+func AppliedDigest(access *session.Access, item *Item, live *unstructured.Unstructured) string {
 	switch {
-	case !KeepsDigest(s, item, live):
-		return s.OwnerLabels().DigestOf(live)
+	case !KeepsDigest(access, item, live):
+		// This case includes a nil item, so it comes first.
+		return access.OwnerLabels().DigestOf(live)
 	case item.Phase == Scheduled:
-		// A killed run may have written the object without recording that.
+		// An apply was about to write the object. If it was killed, it may have done so without recording that.
 		return unknownDigest
 	}
 	return item.Digest
 }
 
-// KeepsDigest reports whether only the item, and not the live object, says which manifest was applied.
-func KeepsDigest(s *session.Access, item *Item, live *unstructured.Unstructured) bool {
-	switch digest := s.OwnerLabels().DigestOf(live); {
+// KeepsDigest reports whether only the item, and not the annotation of the live object, says which manifest
+// was applied. Either the provider does not update that annotation, or a controller has changed it.
+func KeepsDigest(access *session.Access, item *Item, live *unstructured.Unstructured) bool {
+	// The order matters: an annotation that is never updated differs from the item without any controller's doing.
+	switch digest := access.OwnerLabels().DigestOf(live); {
 	case item == nil:
+		// The inventory lacks the object, so there is only the annotation.
 		return false
 	case operators.CopiesAnnotationsToPods(item.ID.GroupKind()):
+		// A new digest on a Gateway, for example, would restart its pods. So one that it has is never updated.
 		return digest != ""
-	case digest == item.Digest, !item.WasAppliedTo(s, live):
+	case digest == item.Digest, !item.WasAppliedTo(access, live):
+		// Both say the same, or the item does not describe this object, which somebody may have recreated.
 		return false
 	case digest == "":
-		return wasTakenOverByController(s, live)
+		// The managed fields do not tell who has removed the annotation. A controller that now owns the object
+		// is the likely one.
+		return wasTakenOverByController(access, live)
 	}
-	return isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "annotations", s.OwnerLabels().Digest()))
+
+	// The digests differ. The annotation counts if the provider has written it, as in a run that was then killed.
+	// It does not if a controller has overwritten it.
+	return onlyControllersManage(access, live,
+		fieldpath.MakePathOrDie("metadata", "annotations", access.OwnerLabels().Digest()))
 }

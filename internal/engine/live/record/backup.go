@@ -29,7 +29,7 @@ type Backup struct {
 
 // Original is one object as it was before an update.
 type Original struct {
-	// Key is the id in the plan.
+	// Key names the object in plans; see [Item.Key].
 	Key string `json:"key"`
 	// Object is the live object, or nil if it did not exist.
 	Object *unstructured.Unstructured `json:"object,omitempty"`
@@ -53,14 +53,14 @@ type BackupStore struct{ secretStore }
 
 // OpenBackup returns the store for the backup of a component. It uses the provider's own identity,
 // and sends no request.
-func OpenBackup(s *session.Access, namespace, name string) *BackupStore {
+func OpenBackup(access *session.Access, namespace, name string) *BackupStore {
 	return &BackupStore{secretStore{
-		cluster:   s.ProviderCluster(),
-		namespace: namespace,
-		name:      BackupSecret(name),
-		what:      "backup",
-		webhooks:  webhookWaitOf(s, namespace, name),
-		repair:    "Delete it, and run terraform apply again. If that update fails, it is rolled back to the current objects",
+		cluster:      access.ProviderCluster(),
+		namespace:    namespace,
+		name:         BackupSecret(name),
+		noun:         "backup",
+		webhooks:     webhookWaitOf(access, namespace, name),
+		repairAdvice: "Delete it, and run terraform apply again. If that update fails, it is rolled back to the current objects",
 	}}
 }
 
@@ -96,10 +96,13 @@ func (s *BackupStore) Save(ctx context.Context, backup *Backup) error {
 			ownerLabel:     ownerHash(backup.Record.OwnerID),
 		},
 	}
+
 	err := s.save(ctx, doc)
 	if err == nil || cluster.ReasonOf(err) != cluster.Conflict {
 		return err
 	}
+
+	// There is a backup that this store has not read. The caller holds the Lease, so it is that of an earlier run.
 	if err := s.Delete(ctx); err != nil {
 		return err
 	}

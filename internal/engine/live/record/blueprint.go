@@ -15,8 +15,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Blueprint is what the provider knows about a blueprint, except the files of its versions
-// (rules-sources.md, "Blueprints").
+// Blueprint is what the provider knows about a blueprint, except the files of its versions. A blueprint is a set
+// of files in the cluster, which components can use as their source (rules-sources.md, "Blueprints").
 type Blueprint struct {
 	Schema    int    `json:"schema"`
 	Namespace string `json:"namespace"`
@@ -41,7 +41,7 @@ type BlueprintVersion struct {
 	Since time.Time `json:"since"`
 }
 
-// Current returns the digest of the current version.
+// Current returns the digest of the current version; empty if there is no version.
 func (b *Blueprint) Current() string {
 	if len(b.Versions) == 0 {
 		return ""
@@ -57,16 +57,16 @@ type BlueprintStore struct {
 }
 
 // NewBlueprintStore returns the store of a blueprint. It sends no request.
-func NewBlueprintStore(s *session.Access, namespace, name string) *BlueprintStore {
+func NewBlueprintStore(access *session.Access, namespace, name string) *BlueprintStore {
 	return &BlueprintStore{
 		blueprint: name,
 		secretStore: secretStore{
-			cluster:   s.ProviderCluster(),
-			namespace: namespace,
-			name:      BlueprintSecret(name),
-			what:      "record",
-			webhooks:  webhookWait{grace: s.WebhookGrace},
-			repair:    "Restore it, or delete it and recreate the blueprint",
+			cluster:      access.ProviderCluster(),
+			namespace:    namespace,
+			name:         BlueprintSecret(name),
+			noun:         "record",
+			webhooks:     webhookWait{grace: access.WebhookGrace},
+			repairAdvice: "Restore it, or delete it and recreate the blueprint",
 		},
 	}
 }
@@ -94,26 +94,30 @@ func (s *BlueprintStore) Delete(ctx context.Context) error { return s.remove(ctx
 
 // LoadVersion reads the files of a version. It returns nil if the version does not exist.
 func (s *BlueprintStore) LoadVersion(ctx context.Context, digest string) (map[string]string, error) {
-	version := s.version(digest)
+	version := s.versionStore(digest)
 	var content versionContent
 	found, err := version.load(ctx, &content)
 	if err != nil || !found {
 		return nil, err
 	}
+
+	// The name of the Secret has only the beginning of the digest.
 	if content.Digest != digest {
-		return nil, version.unreadable(fmt.Errorf("expected digest %s, got %s", digest, content.Digest))
+		return nil, version.damagedError(fmt.Errorf("expected digest %s, got %s", digest, content.Digest))
 	}
 	return content.Files, nil
 }
 
-// SaveVersion writes the files of a version, unless they exist.
+// SaveVersion writes the files of a version, unless they exist. A version is named after the digest of its files,
+// so it exists if the blueprint returns to earlier files.
 func (s *BlueprintStore) SaveVersion(
 	ctx context.Context, blueprint *Blueprint, digest string, files map[string]string,
 ) error {
 	if existing, err := s.LoadVersion(ctx, digest); err != nil || maps.Equal(existing, files) {
 		return err
 	}
-	return s.version(digest).save(ctx, document{
+
+	return s.versionStore(digest).save(ctx, document{
 		content: versionContent{
 			Schema:          SchemaVersion,
 			Digest:          digest,
@@ -126,19 +130,19 @@ func (s *BlueprintStore) SaveVersion(
 
 // DeleteVersion deletes a version. It is not an error if the version is gone.
 func (s *BlueprintStore) DeleteVersion(ctx context.Context, digest string) error {
-	return s.version(digest).removeWithoutLoading(ctx)
+	return s.versionStore(digest).removeWithoutLoading(ctx)
 }
 
-// version returns the store of one version.
-func (s *BlueprintStore) version(digest string) *secretStore {
+// versionStore returns the store for the files of one version, which have a Secret of their own.
+func (s *BlueprintStore) versionStore(digest string) *secretStore {
 	return &secretStore{
-		cluster:   s.cluster,
-		namespace: s.namespace,
-		name:      blueprintPrefix + VersionName(s.blueprint, digest),
-		what:      "blueprint version",
-		repair:    "Delete it, and apply the blueprint again",
-		immutable: true,
-		webhooks:  s.webhooks,
+		cluster:      s.cluster,
+		namespace:    s.namespace,
+		name:         blueprintPrefix + VersionName(s.blueprint, digest),
+		noun:         "blueprint version",
+		repairAdvice: "Delete it, and apply the blueprint again",
+		immutable:    true,
+		webhooks:     s.webhooks,
 	}
 }
 
@@ -164,22 +168,22 @@ const (
 	blueprintPrefix = "blueprint."
 	// versionSeparator stands between the name of a blueprint and its version.
 	versionSeparator = "--"
-	// versionDigits of a digest name a version.
+	// versionDigits is how many hexadecimal digits of its digest the name of a version has.
 	versionDigits = 32
-	// partSuffix is how much the name of a further part of a version is longer.
-	partSuffix = len("--01234567-99")
+	// chunkSuffixLength is the length of what the further Secrets of a large version add to its name.
+	chunkSuffixLength = len("--01234567-99")
 )
 
 // MaxBlueprintName is the maximum length of a blueprint's name. It leaves room for the version in
 // the names of Secrets.
-const MaxBlueprintName = 253 - len(blueprintPrefix) - len(versionSeparator) - versionDigits - partSuffix
+const MaxBlueprintName = 253 - len(blueprintPrefix) - len(versionSeparator) - versionDigits - chunkSuffixLength
 
 // Blueprints lists the blueprints in one namespace or, if it is empty, in all, as "namespace/name".
 func Blueprints(ctx context.Context, c *cluster.Cluster, namespace string) ([]string, error) {
 	list, err := c.ListMetadata(ctx, SecretType, namespace, managedByLabel+"="+managedBy)
 	var found []string
 	for _, secret := range list {
-		if name, ok := blueprintOf(secret); ok {
+		if name, ok := blueprintNameOf(secret); ok {
 			found = append(found, secret.Namespace+"/"+name)
 		}
 	}
@@ -187,7 +191,9 @@ func Blueprints(ctx context.Context, c *cluster.Cluster, namespace string) ([]st
 	return found, err
 }
 
-func blueprintOf(secret metav1.PartialObjectMetadata) (string, bool) {
+// blueprintNameOf returns the name of the blueprint in one of the provider's Secrets. The result is false for
+// the Secrets of components, and for those of a blueprint's versions, whose names contain the separator.
+func blueprintNameOf(secret metav1.PartialObjectMetadata) (string, bool) {
 	name, ok := strings.CutPrefix(secret.Name, blueprintPrefix)
 	return name, ok && !strings.Contains(name, versionSeparator)
 }

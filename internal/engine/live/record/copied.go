@@ -33,7 +33,8 @@ func (r *Record) moveTo(namespace string) {
 	r.Namespaces = nil
 }
 
-// isCopyIn reports whether the owner ID names another namespace, so that no apply has written the record in this one.
+// isCopyIn reports whether a record that was read in a namespace is a copy from another one. Its owner ID then names
+// the original's namespace, until the first apply of the copy.
 func (r *Record) isCopyIn(namespace string) bool {
 	_, ownerNamespace, _, ok := component.LiveOwner{ID: r.OwnerID}.ParseID()
 	return ok && ownerNamespace != namespace

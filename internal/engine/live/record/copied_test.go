@@ -79,7 +79,7 @@ func TestRecordBelongsToTheNamespaceOfItsSecret(t *testing.T) {
 func TestCopiedBackupIsNotUsed(t *testing.T) {
 	c := connect(t, nil)
 	ns := namespace(t, c)
-	store := &BackupStore{secretStore{cluster: c, namespace: ns, name: BackupSecret("web"), what: "backup"}}
+	store := &BackupStore{secretStore{cluster: c, namespace: ns, name: BackupSecret("web"), noun: "backup"}}
 	saveAndLoad := func(rec *Record) *Backup {
 		if err := store.Save(t.Context(), &Backup{Record: rec}); err != nil {
 			t.Fatal(err)

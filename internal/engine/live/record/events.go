@@ -14,36 +14,42 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Events writes events about the record of a component, as controllers do (rules-runs.md, "States"),
-// one after the other and beside other work. Events are optional: errors, such as a missing
+// Events writes Kubernetes events about the record of a component, as controllers do (rules-runs.md, "States").
+// It writes them in the background, one after the other. Events are optional: errors, such as a missing
 // permission, are ignored. Only one goroutine may emit events with a reason.
 type Events struct {
 	access *session.Access
 	store  *Store
-	// last is closed when the last event is written; nil if there is none.
-	last chan struct{}
+	// lastWritten is closed when the latest event is written; nil before the first one.
+	lastWritten chan struct{}
 }
 
 // NewEvents returns the writer of events about the record in a store.
-func NewEvents(s *session.Access, store *Store) *Events { return &Events{access: s, store: store} }
+func NewEvents(access *session.Access, store *Store) *Events {
+	return &Events{access: access, store: store}
+}
 
 // Write is a [progress.Subscriber]. It writes an event after those before it, and does not wait.
 func (e *Events) Write(ctx context.Context, happened progress.Event) {
 	if happened.Reason == "" {
+		// Progress without a reason is not meant to become a Kubernetes event.
 		return
 	}
 	event, err := newEvent(e.access, e.store, happened)
 	if err != nil {
 		return
 	}
-	before := e.last
+
+	// Each goroutine waits for that of the previous event, so the events keep their order.
+	previous := e.lastWritten
 	done := make(chan struct{})
-	e.last = done
+	e.lastWritten = done
 	go func() {
 		defer close(done)
-		if before != nil {
-			<-before
+		if previous != nil {
+			<-previous
 		}
+
 		ctx, cancel := context.WithTimeout(ctx, eventTimeout)
 		defer cancel()
 		_, _ = e.access.ProviderCluster().Create(ctx, cluster.EventType, event, cluster.Persist)
@@ -52,18 +58,20 @@ func (e *Events) Write(ctx context.Context, happened progress.Event) {
 
 // Wait returns when all events are written.
 func (e *Events) Wait() {
-	if e.last != nil {
-		<-e.last
+	if e.lastWritten != nil {
+		<-e.lastWritten
 	}
 }
 
-func newEvent(s *session.Access, store *Store, happened progress.Event) (*unstructured.Unstructured, error) {
+// newEvent returns a Kubernetes event whose involved object is the Secret of the record.
+func newEvent(access *session.Access, store *Store, happened progress.Event) (*unstructured.Unstructured, error) {
 	kind := corev1.EventTypeNormal
 	if happened.Warning {
 		kind = corev1.EventTypeWarning
 	}
+
 	about := store.Reference()
-	now := metav1.NewTime(s.Now())
+	now := metav1.NewTime(access.Now())
 	event := &corev1.Event{
 		TypeMeta:            metav1.TypeMeta{APIVersion: "v1", Kind: "Event"},
 		ObjectMeta:          metav1.ObjectMeta{Namespace: about.Namespace, GenerateName: about.Name + "."},
@@ -74,12 +82,14 @@ func newEvent(s *session.Access, store *Store, happened progress.Event) (*unstru
 		FirstTimestamp:      now,
 		LastTimestamp:       now,
 		Count:               1,
-		Source:              corev1.EventSource{Component: s.Options.FieldManager},
-		ReportingController: s.Options.FieldManager,
+		Source:              corev1.EventSource{Component: access.Options.FieldManager},
+		ReportingController: access.Options.FieldManager,
 	}
+
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(event)
 	return &unstructured.Unstructured{Object: content}, err
 }
 
-// eventTimeout limits the request for an event, so that it does not delay an apply.
+// eventTimeout limits the request for an event, so that it does not delay an apply. It also limits the deletion
+// of a Lease.
 const eventTimeout = 2 * time.Second

@@ -11,8 +11,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-// Fingerprint identifies the inputs and the state for which a plan was empty. It is only useful to the build
-// of the provider that has made it, so its contents need no migration.
+// Fingerprint identifies the inputs and the state for which a plan was empty. A later plan with the same ones can
+// skip the rendering. It is only useful to the build of the provider that has made it, so its contents need
+// no migration.
 type Fingerprint struct {
 	// Environment is a keyed hash of the inputs that change without an apply, such as the version of the cluster.
 	Environment string `json:"environment"`
@@ -22,25 +23,27 @@ type Fingerprint struct {
 	Sealed []byte `json:"sealed,omitempty"`
 }
 
-// Seal sets Sealed, with the key of the record. Only a fingerprint with the same Sum can open it.
+// Seal encrypts content with the key of the record, and stores it in Sealed. Only a fingerprint with the same Sum
+// can open it.
 func (f *Fingerprint) Seal(key, content []byte) error {
-	box, err := boxOf(key)
+	box, err := newCipher(key)
 	if err == nil {
 		f.Sealed = box.Seal(nil, nil, content, []byte(f.Sum))
 	}
 	return err
 }
 
-// Open returns the content of Sealed.
+// Open decrypts Sealed. It fails if the key or Sum differs from that of [Fingerprint.Seal].
 func (f *Fingerprint) Open(key []byte) ([]byte, error) {
-	box, err := boxOf(key)
+	box, err := newCipher(key)
 	if err != nil {
 		return nil, err
 	}
 	return box.Open(nil, nil, f.Sealed, []byte(f.Sum))
 }
 
-func boxOf(key []byte) (cipher.AEAD, error) {
+// newCipher returns AES-GCM with a key that is derived from that of the record, which also serves for hashes.
+func newCipher(key []byte) (cipher.AEAD, error) {
 	own, err := hkdf.Key(sha256.New, key, nil, "fingerprint", 32)
 	if err != nil {
 		return nil, err
@@ -52,17 +55,21 @@ func boxOf(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// Decisive returns all of the state that can decide whether a plan is empty, as JSON. If a refresh finds
-// nothing, it is the same as after the apply. A new field counts unless this function leaves it out.
+// Decisive returns all of the state that can decide whether a plan is empty, as JSON for [Fingerprint.Sum].
+// It must be the same after an apply, and after a refresh that finds no change. So it leaves out what can differ
+// between the two without affecting an empty plan. A new field counts unless this function leaves it out.
 func (p Prior) Decisive() ([]byte, error) {
 	state := p.State
 	private := p.Private
 	state.ChartInfo = component.ChartInfo{}
+
+	// An empty map means the same as nil, but its JSON differs.
 	for _, texts := range []*map[string]string{&state.Objects, &state.Changes, &state.Exports} {
 		if len(*texts) == 0 {
 			*texts = nil
 		}
 	}
+
 	// These only serve the next refresh, or a plan that has changes.
 	private.Fingerprint = nil
 	private.Live = nil
@@ -71,13 +78,17 @@ func (p Prior) Decisive() ([]byte, error) {
 	private.SecretFields = nil
 	private.LongTexts = nil
 	private.Capabilities.APIVersions = nil // [Fingerprint.Environment] has those that count.
+
 	private.Inventory = slices.Clone(private.Inventory)
 	for i := range private.Inventory {
 		item := &private.Inventory[i]
 		item.Unused = false
+		// The object of a finished hook or Job can vanish at any time. While the state still has it, that only
+		// matters to a plan that has changes anyway.
 		item.Absent = item.Absent && state.Objects[item.Key] == ""
 		item.LastSeen = LastSeen{}
 	}
+
 	return json.Marshal(struct {
 		State   State
 		Private Private

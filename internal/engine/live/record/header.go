@@ -40,7 +40,7 @@ type Header struct {
 // String returns "namespace/name".
 func (h Header) String() string { return h.Namespace + "/" + h.Name }
 
-// annotations returns the annotations with the content of the header.
+// annotations returns the annotations for the record's Secret: its [Header], and two counters for monitoring.
 func (r *Record) annotations() map[string]string {
 	annotations := map[string]string{
 		phaseAnnotation:   string(r.Phase),
@@ -70,15 +70,17 @@ func AwaitHeaders(ctx context.Context, c *cluster.Cluster, namespace string, hol
 	return c.AwaitMetadata(ctx, SecretType, namespace, managedByLabel+"="+managedBy, holdsForSecrets)
 }
 
-// headersOf returns the headers of records. Further chunks of a record have none.
+// headersOf returns the headers of the records among the provider's Secrets, sorted by namespace and name.
 func headersOf(list []metav1.PartialObjectMetadata) []Header {
 	var headers []Header
 	for _, secret := range list {
 		name, isRecord := strings.CutPrefix(secret.Name, SecretName(""))
 		phase := secret.Annotations[phaseAnnotation]
 		if !isRecord || phase == "" {
+			// Backups and blueprints have other prefixes. The further Secrets of a large record have no phase.
 			continue
 		}
+
 		header := Header{
 			Namespace: secret.Namespace,
 			Name:      name,
@@ -88,11 +90,14 @@ func headersOf(list []metav1.PartialObjectMetadata) []Header {
 		if text := secret.Annotations[dependenciesAnnotation]; text != "" {
 			header.Dependencies = strings.Split(text, ",")
 		}
+
+		// The annotation is "namespace/name@digest". Without it, all three stay empty.
 		blueprint, digest, _ := strings.Cut(secret.Annotations[blueprintAnnotation], "@")
 		header.Blueprint.Digest = digest
 		header.Blueprint.Namespace, header.Blueprint.Name, _ = strings.Cut(blueprint, "/")
 		headers = append(headers, header)
 	}
+
 	slices.SortFunc(headers, func(a, b Header) int { return strings.Compare(a.String(), b.String()) })
 	return headers
 }

@@ -36,6 +36,8 @@ func (r *Record) HistoryWithCause(result, cause string, at time.Time) []Entry {
 	if repeatsLast {
 		return r.History
 	}
+
+	// A full history drops its oldest entry to make room.
 	recent := r.History[max(0, len(r.History)+1-historyLength):]
 	return append(slices.Clone(recent), Entry{
 		Revision:   r.Revision,
@@ -49,10 +51,14 @@ func (r *Record) HistoryWithCause(result, cause string, at time.Time) []Entry {
 	})
 }
 
-// LastCause returns why the last apply has failed, also after its rollback. It is empty once another operation has begun.
+// LastCause returns why the last apply has failed, also after its rollback. It is empty once another operation
+// has begun.
 func (r *Record) LastCause() string {
 	last := r.lastEntry()
+	// A complete rollback restores the phase and the reason from before the apply, so only the history tells of it.
+	// Any phase other than these two is that of a later operation.
 	isRolledBack := last.Result == ReasonRolledBack && (r.Phase == Ready || r.Phase == Error)
+	// After any other failure, the record keeps its reason until the next operation sets one, such as "Applying".
 	isStillFailed := last.Result == r.Reason
 	if isRolledBack || isStillFailed {
 		return last.Cause
@@ -60,6 +66,7 @@ func (r *Record) LastCause() string {
 	return ""
 }
 
+// lastEntry returns the newest entry of the history; the zero value if there is none.
 func (r *Record) lastEntry() Entry {
 	if len(r.History) == 0 {
 		return Entry{}

@@ -9,50 +9,63 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// WithKeys returns a copy of a baseline with state, in which some objects have other keys. A new key differs from the
-// former one only in its namespace.
+// WithKeys returns a copy of the baseline in which some objects have other keys, in both state and record. The
+// baseline must have a state. keys has the new key of each such object, by its former key.
+//
+// A key follows the manifest, so that of a custom resource changes if the chart adds or drops its namespace.
+// It is still the same object in the cluster.
 func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 	prior := priorWithKeys(*b.Prior, keys)
-	// Another spelling of the namespace begins no revision.
-	respell := func(digests map[string]string, id object.ID, text string) {
+
+	// A changed digest begins a new revision, which the namespace alone must not. So the digest of the applied
+	// manifest becomes that of the same manifest with the new namespace. A digest of any other manifest stays.
+	updateDigest := func(digests map[string]string, id object.ID, text string) {
 		if digests[id.String()] == object.ShortDigest(text) {
 			digests[id.String()] = object.ShortDigest(inNamespace(text, id.Namespace))
 		}
 	}
+
+	// These items still have their former keys and manifests.
 	applied := (&Record{Inventory: b.Inventory()}).Keys()
+	// The record may be lost. Then only the state changes.
 	if b.Record != nil {
 		b.Record = recordWithKeys(*b.Record, keys)
 	}
 	b.Prior = &prior
+
 	b.Rekeyed = map[string]bool{}
 	for former, id := range keys {
 		b.Rekeyed[id.String()] = true
 		if item := applied[former]; item != nil {
-			respell(prior.Private.ManifestDigests, id, item.Planned)
+			updateDigest(prior.Private.ManifestDigests, id, item.Planned)
 			if b.Record != nil {
-				respell(b.Record.ManifestDigests, id, item.Planned)
+				updateDigest(b.Record.ManifestDigests, id, item.Planned)
 			}
 		}
 	}
 	return b
 }
 
+// priorWithKeys returns a copy of Terraform's state with the new keys. It does not change the original's maps.
 func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 	private := &prior.Private
-	prior.Objects = renamed(prior.Objects, keys)
-	prior.Changes = renamed(prior.Changes, keys)
-	private.ManifestDigests = renamed(private.ManifestDigests, keys)
-	private.MaskedValues = renamed(private.MaskedValues, keys)
-	private.Live = renamed(private.Live, keys)
-	private.MovesTo = renamed(private.MovesTo, keys)
-	private.DataOwners = renamed(private.DataOwners, keys)
-	private.SecretFields = renamed(private.SecretFields, keys)
+	prior.Objects = mapWithKeys(prior.Objects, keys)
+	prior.Changes = mapWithKeys(prior.Changes, keys)
+	private.ManifestDigests = mapWithKeys(private.ManifestDigests, keys)
+	private.MaskedValues = mapWithKeys(private.MaskedValues, keys)
+	private.Live = mapWithKeys(private.Live, keys)
+	private.MovesTo = mapWithKeys(private.MovesTo, keys)
+	private.DataOwners = mapWithKeys(private.DataOwners, keys)
+	private.SecretFields = mapWithKeys(private.SecretFields, keys)
+
 	private.Inventory = slices.Clone(private.Inventory)
 	for i, item := range private.Inventory {
 		if id, has := keys[item.Key]; has {
 			private.Inventory[i].Key = id.String()
 		}
 	}
+
+	// An object's JSON has the same namespace as its key. The state has no JSON of a missing object.
 	for _, id := range keys {
 		if stateJSON := prior.Objects[id.String()]; stateJSON != "" {
 			prior.Objects[id.String()] = inNamespace(stateJSON, id.Namespace)
@@ -61,11 +74,13 @@ func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 	return prior
 }
 
+// recordWithKeys returns a copy of a record with the new keys. It does not change the original's maps and lists.
 func recordWithKeys(rec Record, keys map[string]object.ID) *Record {
-	rec.ManifestDigests = renamed(rec.ManifestDigests, keys)
-	rec.MaskedValues = renamed(rec.MaskedValues, keys)
+	rec.ManifestDigests = mapWithKeys(rec.ManifestDigests, keys)
+	rec.MaskedValues = mapWithKeys(rec.MaskedValues, keys)
 	rec.Inventory = slices.Clone(rec.Inventory)
 	rec.HelmGeneratedFields = slices.Clone(rec.HelmGeneratedFields)
+
 	for i, item := range rec.Inventory {
 		if id, has := keys[item.Key]; has {
 			rec.Inventory[i].Key = id.String()
@@ -80,13 +95,15 @@ func recordWithKeys(rec Record, keys map[string]object.ID) *Record {
 	return &rec
 }
 
-// renamed returns a copy of a map with other keys.
-func renamed[V any](values map[string]V, keys map[string]object.ID) map[string]V {
+// mapWithKeys returns a copy of a map in which the new keys replace the former ones. It first removes all
+// former keys, so that it cannot remove an entry that it has just added.
+func mapWithKeys[V any](values map[string]V, keys map[string]object.ID) map[string]V {
 	moved := maps.Clone(values)
 	maps.DeleteFunc(moved, func(key string, _ V) bool {
 		_, changes := keys[key]
 		return changes
 	})
+
 	for former, id := range keys {
 		if value, has := values[former]; has {
 			moved[id.String()] = value
@@ -95,12 +112,13 @@ func renamed[V any](values map[string]V, keys map[string]object.ID) map[string]V
 	return moved
 }
 
-// inNamespace returns the text of an object with another namespace, or without one.
+// inNamespace returns the JSON of an object with another namespace. An empty namespace removes the field.
 func inNamespace(text, namespace string) string {
 	content, err := object.DecodeCanonical(text)
 	if err != nil {
-		return text // An object that was never applied has no text.
+		return text // An object that was never applied has no JSON.
 	}
+
 	(&unstructured.Unstructured{Object: content}).SetNamespace(namespace)
 	text, _ = object.EncodeForState(content) // It was just decoded.
 	return text

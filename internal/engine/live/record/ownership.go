@@ -17,36 +17,43 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Owns reports whether a live object belongs to an owner. Either it has the owner's label, or it is the object of an item
-// whose ownership labels a controller has overwritten (rules-ownership.md, "Ownership"). item is nil if the
-// inventory has none.
+// Owns reports whether a live object belongs to an owner. Either it has the owner's label, or the owner has applied
+// it, and only a controller has changed its ownership labels since (rules-ownership.md, "Ownership"). item is
+// the object's entry in the owner's inventory, or nil.
 func Owns(
-	ctx context.Context, s *session.Access, owner component.Owner, item *Item, live metav1.Object,
+	ctx context.Context, access *session.Access, owner component.Owner, item *Item, live metav1.Object,
 ) (bool, error) {
-	has := s.OwnerLabels().OwnerOf(live)
+	// Hash is the value of the ownership label, and ID that of the annotation beside it. The order matters: the
+	// cases after the first two are about an object that the owner has applied, but that has lost its label.
+	liveOwner := access.OwnerLabels().OwnerOf(live)
 	switch {
-	case has.Hash == owner.Hash:
+	case liveOwner.Hash == owner.Hash:
 		return true, nil
-	case !item.WasAppliedTo(s, live):
+	case !item.WasAppliedTo(access, live):
 		return false, nil
-	case has.Hash == "":
-		// A removal leaves no trace of its author. But a controller that replaces the metadata also drops the annotation.
-		lostAnnotation := live.GetAnnotations()[s.OwnerLabels().Owner()] == ""
-		return lostAnnotation && wasTakenOverByController(s, live), nil
-	case has.ID == owner.ID:
-		return IsOwnerLabelSetByController(s, live), nil
+	case liveOwner.Hash == "":
+		// The label was removed, and the managed fields do not tell by whom. A user who removes it takes the object
+		// out of the component. A controller that replaces the metadata also drops the annotation.
+		lostAnnotation := live.GetAnnotations()[access.OwnerLabels().Owner()] == ""
+		return lostAnnotation && wasTakenOverByController(access, live), nil
+	case liveOwner.ID == owner.ID:
+		// Only the label was overwritten, and the annotation still names the owner.
+		return IsOwnerLabelSetByController(access, live), nil
 	}
-	return HasCopiedOwnerLabels(ctx, s, item.ID, live)
+
+	// Neither names the owner. A controller may have copied them from an object of another component.
+	return HasCopiedOwnerLabels(ctx, access, item.ID, live)
 }
 
 // StillOwns is like [Owns] for a later version of an object that has belonged to the owner.
 func StillOwns(
-	ctx context.Context, s *session.Access, owner component.Owner, before, live *unstructured.Unstructured,
+	ctx context.Context, access *session.Access, owner component.Owner, before, live *unstructured.Unstructured,
 ) (bool, error) {
 	if live == nil || live.GetUID() != before.GetUID() {
+		// The object was deleted, and another one may have its name now.
 		return false, nil
 	}
-	return Owns(ctx, s, owner, &Item{ID: object.IDOf(before), UID: before.GetUID()}, live)
+	return Owns(ctx, access, owner, &Item{ID: object.IDOf(before), UID: before.GetUID()}, live)
 }
 
 // WasApplied reports whether the component has had the object of an item as its own. The item may be nil.
@@ -54,138 +61,162 @@ func (i *Item) WasApplied() bool {
 	if i == nil || i.OwnedByOthers {
 		return false
 	}
+
+	// Records before format 13 have no UIDs, and neither has the stand-in for a lost record. There, the planned
+	// JSON tells that the object was applied.
 	hasWrittenManifest := i.Planned != "" && !i.IsUnwritten()
 	return i.UID != "" || hasWrittenManifest
 }
 
-// IsUnwritten reports whether the record has a planned text that no apply has written. That holds for hooks that have
+// IsUnwritten reports whether an item has planned JSON that no apply has written. That holds for hooks that have
 // never run, and for the objects of a Helm release.
 func (i *Item) IsUnwritten() bool {
+	// An item without a phase stands in for a lost record. It lacks LastApplied even if it was written.
 	return i.Planned != "" && i.Phase != "" && i.LastApplied.IsZero()
 }
 
-// WasAppliedTo reports whether a live object is that of an item, and no other object with the same name. Without a
-// UID, the provider must still manage one of its fields. The item may be nil.
-func (i *Item) WasAppliedTo(s *session.Access, live metav1.Object) bool {
+// WasAppliedTo reports whether a live object is the one that was applied for an item, and no other object with
+// the same name. The item may be nil.
+func (i *Item) WasAppliedTo(access *session.Access, live metav1.Object) bool {
 	if !i.WasApplied() {
 		return false
 	}
 	if i.UID == live.GetUID() {
 		return true
 	}
-	return i.UID == "" && !LastWrite(s, live).IsZero()
+
+	// If the item has no UID, it is enough that the provider still manages one of the object's fields.
+	return i.UID == "" && !LastWrite(access, live).IsZero()
 }
 
 // HasCopiedOwnerLabels reports whether the ownership labels of an object are only a controller's copy, and so name
-// no owner. A backup tool, or a provider with another field_manager, also looks like a controller. So the record of
-// the named owner must agree.
-func HasCopiedOwnerLabels(ctx context.Context, s *session.Access, id object.ID, live metav1.Object) (bool, error) {
-	if !IsOwnerLabelSetByController(s, live) {
+// no owner. For example, an operator copies the labels of a custom resource to the objects that it creates.
+func HasCopiedOwnerLabels(ctx context.Context, access *session.Access, id object.ID, live metav1.Object) (bool, error) {
+	if !IsOwnerLabelSetByController(access, live) {
 		return false, nil
 	}
-	has := s.OwnerLabels().OwnerOf(live)
-	if has.ID == "" {
+
+	liveOwner := access.OwnerLabels().OwnerOf(live)
+	if liveOwner.ID == "" {
+		// The provider writes the label together with the annotation, so a label alone is a copy.
 		return true, nil
 	}
-	listed, err := MayList(ctx, s, has, id)
+
+	// A backup tool, or a provider with another field_manager, also looks like a controller. So the labels are
+	// only a copy if the record of the owner that they name lacks the object.
+	listed, err := MayList(ctx, access, liveOwner, id)
 	return !listed, err
 }
 
-// MayList reports whether an owner may have an object in its inventory. Only a missing or a readable record can deny that.
-func MayList(ctx context.Context, s *session.Access, owner component.LiveOwner, id object.ID) (bool, error) {
+// MayList reports whether an owner may have an object in its inventory. In doubt, and with an error, it returns true,
+// so that nobody takes the object away from that owner.
+func MayList(ctx context.Context, access *session.Access, owner component.LiveOwner, id object.ID) (bool, error) {
 	_, namespace, name, ok := owner.ParseID()
 	if !ok {
+		// The owner is no component of this provider, so there is no record to ask.
 		return true, nil
 	}
-	rec, err := OpenStore(s, namespace, name).Load(ctx)
-	if isClosed(err) {
+
+	rec, err := OpenStore(access, namespace, name).Load(ctx)
+	if isForbiddenOrUnreadable(err) {
 		return true, nil
 	}
 	if err != nil {
 		return true, err
 	}
+
+	// An owner ID includes the cluster's ID. So a record with the owner's name can still be of another owner.
 	isOwnersRecord := rec != nil && rec.OwnerID == owner.ID
 	return isOwnersRecord && rec.Find(id) != nil, nil
 }
 
 // WasTakenOver reports whether another component has applied an object later than an owner. Once a controller has
-// overwritten the ownership labels, only the records tell. If it cannot read all of them, it reads those of the
-// owner's namespace.
+// overwritten the ownership labels, only the records tell.
 func WasTakenOver(
-	ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured,
+	ctx context.Context, access *session.Access, owner component.Owner, live *unstructured.Unstructured,
 ) (bool, error) {
-	records, err := List(ctx, s.ProviderCluster(), "")
-	if isClosed(err) {
+	records, err := List(ctx, access.ProviderCluster(), "")
+	if isForbiddenOrUnreadable(err) {
+		// The user is confined to a namespace, or some record is unreadable. Try those of the owner's namespace.
 		_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.ParseID()
-		records, err = List(ctx, s.ProviderCluster(), namespace)
+		records, err = List(ctx, access.ProviderCluster(), namespace)
 	}
-	if err != nil && !isClosed(err) {
+	// If those cannot be read either, nothing shows a takeover.
+	if err != nil && !isForbiddenOrUnreadable(err) {
 		return false, err
 	}
-	last := owner.ID
-	at := time.Time{}
+
+	lastOwner := owner.ID
+	lastApplied := time.Time{}
 	for _, rec := range records {
 		item := rec.Find(object.IDOf(live))
-		if item.WasAppliedTo(s, live) && item.LastApplied.After(at) {
-			last = rec.OwnerID
-			at = item.LastApplied
+		if item.WasAppliedTo(access, live) && item.LastApplied.After(lastApplied) {
+			lastOwner = rec.OwnerID
+			lastApplied = item.LastApplied
 		}
 	}
-	return last != owner.ID, nil
+	return lastOwner != owner.ID, nil
 }
 
-// isClosed reports whether an error says that this user, or this version of the provider, cannot read a record.
-func isClosed(err error) bool {
+// isForbiddenOrUnreadable reports whether an error says that the user may not read a record, or that the record is
+// damaged or from a newer provider. Another attempt would not help.
+func isForbiddenOrUnreadable(err error) bool {
 	_, unreadable := errors.AsType[*UnreadableError](err)
 	return unreadable || cluster.ReasonOf(err) == cluster.Forbidden
 }
 
 // IsOwnerLabelSetByController reports whether only controllers have written the ownership label of an object.
-func IsOwnerLabelSetByController(s *session.Access, live metav1.Object) bool {
-	labels, _ := s.OwnerLabels().KeysOn(live)
+func IsOwnerLabelSetByController(access *session.Access, live metav1.Object) bool {
+	// The label can also have the key of an earlier version of the provider. The current key comes first.
+	labels, _ := access.OwnerLabels().KeysOn(live)
 	at := slices.IndexFunc(labels, func(key string) bool { return live.GetLabels()[key] != "" })
-	return at >= 0 && isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "labels", labels[at]))
+	return at >= 0 && onlyControllersManage(access, live, fieldpath.MakePathOrDie("metadata", "labels", labels[at]))
 }
 
-// wasTakenOverByController reports whether a controller has become the owner of an object, and no tool has deployed
-// the object after the provider.
-func wasTakenOverByController(s *session.Access, live metav1.Object) bool {
+// wasTakenOverByController reports whether a controller has made itself the owner of an object, with an owner
+// reference. It is false if a deployment tool, such as Helm, has written the object after the provider.
+func wasTakenOverByController(access *session.Access, live metav1.Object) bool {
 	ref := metav1.GetControllerOf(live)
 	if ref == nil {
 		return false
 	}
-	ours := LastWrite(s, live)
-	deployed := slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		isDeployment := s.Managers().Of(entry) == fieldmanager.Tool && entry.Subresource == ""
-		return isDeployment && entry.Time != nil && !entry.Time.Time.Before(ours)
+
+	ourLastWrite := LastWrite(access, live)
+	deployedSince := slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		// A write to a subresource, such as scale, deploys nothing.
+		byTool := access.Managers().Of(entry) == fieldmanager.Tool && entry.Subresource == ""
+		// These times have whole seconds, so a write in the same second may be the later one.
+		return byTool && entry.Time != nil && !entry.Time.Time.Before(ourLastWrite)
 	})
-	if deployed {
+	if deployedSince {
 		return false
 	}
+
 	refPath := fieldpath.MakePathOrDie("metadata", "ownerReferences", fieldpath.KeyByFields("uid", string(ref.UID)))
-	return isOfControllers(s, live, refPath)
+	return onlyControllersManage(access, live, refPath)
 }
 
 // LastWrite returns when the provider has last changed an object; zero if it manages none of its fields.
-func LastWrite(s *session.Access, live metav1.Object) (last time.Time) {
+func LastWrite(access *session.Access, live metav1.Object) (last time.Time) {
 	for _, entry := range live.GetManagedFields() {
-		if entry.Manager == s.Options.FieldManager && entry.Time != nil && entry.Time.After(last) {
+		if entry.Manager == access.Options.FieldManager && entry.Time != nil && entry.Time.After(last) {
 			last = entry.Time.Time
 		}
 	}
 	return last
 }
 
-// isOfControllers reports whether controllers manage a field, and nobody else does.
-func isOfControllers(s *session.Access, live metav1.Object, field fieldpath.Path) bool {
-	manages := func(controller bool) bool {
+// onlyControllersManage reports whether a field has managers in managedFields, and all of them are controllers.
+func onlyControllersManage(access *session.Access, live metav1.Object, field fieldpath.Path) bool {
+	// isManagedBy looks for the field among the controllers, or among all other managers.
+	isManagedBy := func(controller bool) bool {
 		return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-			if s.Managers().IsController(entry) != controller {
+			if access.Managers().IsController(entry) != controller {
 				return false
 			}
 			managed, err := cluster.FieldsOf(entry)
 			return err == nil && managed.Has(field)
 		})
 	}
-	return manages(true) && !manages(false)
+	return isManagedBy(true) && !isManagedBy(false)
 }

@@ -14,7 +14,8 @@ const unpackLimit = 128 << 20
 
 // PackedPrivate is a [Private] that is written compressed. [Private.UnmarshalJSON] reads both forms.
 //
-// Terraform encodes private state twice in base64, and that of each chart lists all kinds of the cluster.
+// The size matters, because Terraform encodes private state twice in base64, and that of each chart lists all kinds
+// of the cluster.
 type PackedPrivate Private
 
 // MarshalJSON leaves the number of the format readable, so that an earlier provider asks for an upgrade.
@@ -36,8 +37,10 @@ func (m *privateFields) unpack(packed []byte) error {
 	if err != nil {
 		return err
 	}
+
 	if json.Unmarshal(text, m) != nil {
-		return errForeign
+		// The parser's own error could quote the content.
+		return errNotOurFormat
 	}
 	return nil
 }

@@ -32,20 +32,24 @@ func Hostname() string {
 func IsRunning(holder string) bool {
 	_, process, _ := strings.Cut(holder, ProcessInfix)
 	pid, err := strconv.Atoi(process)
-	if err != nil || !isHere(holder) {
+	if err != nil || !isOnThisHost(holder) {
 		return false
 	}
+
 	found, err := os.FindProcess(pid)
 	if err != nil {
+		// On Windows, this fails if the process has ended, but also if we may not open it.
 		return errors.Is(err, os.ErrPermission)
 	}
 	defer func() { _ = found.Release() }()
-	// Windows cannot send this signal, and no user can send it to the processes of another.
+
+	// Signal 0 only tests whether the process exists. Other errors do not mean that it has ended: Windows cannot
+	// send this signal, and no user can send it to the processes of another.
 	return !errors.Is(found.Signal(syscall.Signal(0)), os.ErrProcessDone)
 }
 
-// isHere reports whether a holder is or was a process of this host.
-func isHere(holder string) bool {
+// isOnThisHost reports whether a holder is or was a process of this host.
+func isOnThisHost(holder string) bool {
 	host, _, ok := strings.Cut(holder, ProcessInfix)
 	return ok && host == Hostname()
 }
@@ -55,7 +59,9 @@ func isHere(holder string) bool {
 func ProcessSpace() string {
 	link, err := os.Readlink("/proc/self/ns/pid")
 	if err != nil || !linux.IsAvailable() {
+		// Only Linux has PID namespaces.
 		return "0"
 	}
+	// The link reads like "pid:[4026531836]".
 	return strings.Trim(link, "pid:[]")
 }

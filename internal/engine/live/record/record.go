@@ -12,7 +12,10 @@ import (
 )
 
 // Record is what the provider knows about one component. Only Hooks, Tests, Generated, PendingRecreations and
-// [Item.Undo] may contain secret values: Planned is masked, and hashes are keyed with Key.
+// [Item.Undo] may store secret values: [Item.Planned] is masked, and hashes are keyed with Key.
+//
+// Schema is the number of its format. Instance is the ID of the Terraform resource instance that owns the component,
+// and Holder the process that runs or ran the last apply.
 type Record struct {
 	Schema    int    `json:"schema"`
 	Namespace string `json:"namespace"`
@@ -81,8 +84,9 @@ type Record struct {
 	// Generated are the values that templates have generated, such as passwords and certificates.
 	// None is deleted because no template asks for it at the moment.
 	Generated component.Generated `json:"generated,omitempty"`
-	// HelmGeneratedFields are the fields that keep their texts from a takeover.
+	// HelmGeneratedFields are the fields that keep a value which was generated before a takeover, such as a checksum.
 	HelmGeneratedFields []component.HelmGeneratedField `json:"keptFields,omitempty"`
+
 	// ReleaseValues identifies the values of the Helm release that this record stands for.
 	ReleaseValues string `json:"-"`
 	// ReleaseInput holds those values themselves, which may be secret.
@@ -99,6 +103,7 @@ type Record struct {
 	ReleaseInstalled bool `json:"-"`
 	// ReleaseCRDs is true for the keys of the objects in the release's folder crds/.
 	ReleaseCRDs map[string]bool `json:"-"`
+
 	// Regenerated is the attribute regenerate for which values were generated last.
 	Regenerated map[string]string `json:"regenerated,omitempty"`
 
@@ -163,9 +168,9 @@ func (r *Record) Keys() map[string]*Item {
 	return keys
 }
 
-// Identity returns the identity of the component. Only the access knows the name of its cluster.
-func (r *Record) Identity(s *session.Access) component.Identity {
-	return s.Identity(r.Namespace, r.Name)
+// Identity returns the identity of the component. The record lacks the name of its cluster, which comes from access.
+func (r *Record) Identity(access *session.Access) component.Identity {
+	return access.Identity(r.Namespace, r.Name)
 }
 
 // Owner returns the owner with which the objects were applied.
@@ -175,7 +180,7 @@ func (r *Record) Owner() component.Owner {
 	return owner
 }
 
-// Settings say how the objects of a component are marked, and when they are ready.
+// Settings say which prefix the labels and annotations of a component's objects have, and when the objects are ready.
 type Settings struct {
 	// AnnotationPrefix is empty in records that were last applied before format 8.
 	AnnotationPrefix string            `json:"annotationPrefix,omitempty"`
@@ -258,6 +263,7 @@ func ReferencesOf(c component.Component) []Reference {
 			})
 		}
 	}
+
 	add(component.ValuesFromInput, c.ValuesFrom)
 	if c.PostBuild != nil {
 		add(component.SubstituteFromInput, c.PostBuild.SubstituteFrom)
@@ -274,7 +280,7 @@ type BlueprintUse struct {
 	Follows bool `json:"follows,omitempty"`
 }
 
-// BlueprintUseOf returns what a record keeps of a reference to a blueprint.
+// BlueprintUseOf returns what a record keeps of a reference to a blueprint. b is nil for any other source.
 func BlueprintUseOf(b *component.BlueprintRef, follows bool) *BlueprintUse {
 	if b == nil {
 		return nil
@@ -284,10 +290,10 @@ func BlueprintUseOf(b *component.BlueprintRef, follows bool) *BlueprintUse {
 
 // Release names a Helm release.
 //
-// A component takes over a release in three steps. An import reads the records of Helm, which
-// replace that of the component until it has one. The first apply marks the release as uninstalled,
-// and its objects as those of the component. When the component is Ready, the records of Helm are
-// deleted, so that Helm can no longer delete anything.
+// A component takes over a release in three steps. An import reads Helm's release Secrets, which stand in for
+// the record until the component has one. The first apply marks the release as uninstalled, and its objects as
+// those of the component. When the component is Ready, Helm's Secrets are deleted, so that Helm can no longer
+// delete anything.
 type Release struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
@@ -300,7 +306,8 @@ type Export struct {
 	Field      string    `json:"field"`
 }
 
-// MaskedValue is a masked value. Version counts its changes, Hash is keyed.
+// MaskedValue identifies a secret value that plans mask, as in "(sensitive, v2)". Version counts its changes, and
+// Hash is a keyed hash of the value.
 type MaskedValue struct {
 	Version int    `json:"v,omitempty"`
 	Hash    string `json:"h"`
@@ -308,7 +315,8 @@ type MaskedValue struct {
 	Sent string `json:"s,omitempty"`
 }
 
-// ChangedUnseen reports whether a value differs from a former one although it has the same version.
+// ChangedUnseen reports whether a value differs from a former one although it has the same version, so that no plan
+// shows the change. An example is a write-only value that has changed without its values_wo_revision.
 func (v MaskedValue) ChangedUnseen(former MaskedValue) bool {
 	bothKnown := v.Hash != "" && former.Hash != ""
 	return v.Version == former.Version && bothKnown && v.Hash != former.Hash

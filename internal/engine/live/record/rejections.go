@@ -16,6 +16,7 @@ const rejectionLength = 2000
 func RejectionsIn(failure error) map[string]string {
 	var rejections map[string]string
 	for _, problem := range object.Problems(failure) {
+		// Only the API server's answer about an object counts, and not a pod that does not get ready, for example.
 		about, ok := errors.AsType[*fault.ObjectError](problem)
 		if !ok {
 			continue
@@ -24,6 +25,8 @@ func RejectionsIn(failure error) map[string]string {
 		if !ok {
 			continue
 		}
+
+		// Lines are the details that the answer announces.
 		text := answer.Text
 		if len(about.Lines) > 0 {
 			text += ": " + strings.Join(about.Lines, ", ")
@@ -31,9 +34,11 @@ func RejectionsIn(failure error) map[string]string {
 		if characters := []rune(text); len(characters) > rejectionLength {
 			text = string(characters[:rejectionLength]) + "…"
 		}
+
 		if rejections == nil {
 			rejections = map[string]string{}
 		}
+		// Others are further objects with the same problem.
 		for _, id := range append([]string{about.ID.String()}, about.Others...) {
 			rejections[id] = text
 		}

@@ -19,14 +19,19 @@ func (r *Record) TakesOver(release string) bool {
 	if !TakingOver(r) {
 		return false
 	}
+
+	// Release has the namespace of Helm's Secrets. With Flux, the annotations can name that of the objects instead.
 	return release == r.Release.Namespace+"/"+r.Release.Name || release == r.ObjectNamespace()+"/"+r.Release.Name
 }
 
 // MaySkip reports whether an item comes from the folder crds/ of a Helm release, and no apply has taken it over.
-// Helm records these objects even with --skip-crds, so they may belong to the platform.
+// Helm records these objects even with --skip-crds, so they may belong to the platform. It is then no error if
+// the user may not read them.
 func (r *Record) MaySkip(item Item) bool {
 	isFromCRDFolder := TakingOver(r) && r.ReleaseCRDs[item.Key]
+	// Each apply gives its objects an entry in "changes".
 	neverApplied := item.Changed == ""
+	// That is the default in crds/. With another policy, the component may have to delete the object.
 	staysInCluster := item.DeletePolicy == component.DeleteOrphan
 	return isFromCRDFolder && neverApplied && staysInCluster
 }

@@ -19,11 +19,11 @@ type Store struct{ secretStore }
 // NewStore returns the store of a component. It sends no request.
 func NewStore(c *cluster.Cluster, namespace, name string) *Store {
 	return &Store{secretStore{
-		cluster:   c,
-		namespace: namespace,
-		name:      SecretName(name),
-		what:      "record",
-		repair:    "Restore it, or delete it. The next apply then rebuilds it from the ownership labels of the objects",
+		cluster:      c,
+		namespace:    namespace,
+		name:         SecretName(name),
+		noun:         "record",
+		repairAdvice: "Restore it, or delete it. The next apply then rebuilds it from the ownership labels of the objects",
 	}}
 }
 
@@ -36,6 +36,8 @@ func (s *Store) Load(ctx context.Context) (*Record, error) {
 	if found, err := s.load(ctx, &rec); err != nil || !found {
 		return nil, err
 	}
+
+	// A restore may have copied the record from another namespace.
 	rec.moveTo(s.namespace)
 	return &rec, nil
 }
@@ -71,7 +73,7 @@ func (s *Store) Reference() corev1.ObjectReference {
 // Version identifies the record as the store last read or wrote it.
 func (s *Store) Version() string { return string(s.uid) + "/" + s.resourceVersion }
 
-// IsRecord reports whether an object is a record of some component, or a blueprint.
+// IsRecord reports whether an object is one of the provider's own Secrets: a record, a backup or a blueprint.
 func IsRecord(obj *unstructured.Unstructured) bool {
 	kind, _ := obj.Object["type"].(string)
 	return kind == secretType
@@ -80,11 +82,12 @@ func IsRecord(obj *unstructured.Unstructured) bool {
 // HasLabels reports whether labels are those of a record, a backup or a blueprint.
 func HasLabels(labels map[string]string) bool { return labels[managedByLabel] == managedBy }
 
-// BelongsTo reports whether labels are those of a record with the given owner id.
+// BelongsTo reports whether labels are those of the record or the backup of the component with an owner ID.
 func BelongsTo(labels map[string]string, ownerID string) bool {
 	return labels[managedByLabel] == managedBy && labels[ownerLabel] == ownerHash(ownerID)
 }
 
+// ownerHash returns the label value for an owner ID, which itself has slashes, and can be too long for a label.
 func ownerHash(ownerID string) string {
 	sum := sha256.Sum256([]byte(ownerID))
 	return hex.EncodeToString(sum[:16])

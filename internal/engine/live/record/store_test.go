@@ -452,7 +452,7 @@ func TestWriteAfterAnInterruptedOne(t *testing.T) {
 // stored writes a Secret as somebody who damages it would.
 func stored(t *testing.T, c *cluster.Cluster, ns string, data map[string][]byte) {
 	t.Helper()
-	secret := NewStore(c, ns, "web").secret(SecretName("web"), document{content: full(ns)}, nil)
+	secret := NewStore(c, ns, "web").newSecret(SecretName("web"), document{content: full(ns)}, nil)
 	for key, content := range data {
 		setData(secret, key, content)
 	}

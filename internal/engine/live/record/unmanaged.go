@@ -7,7 +7,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Unmanaged is an object that has a manifest in the component, but is not in the inventory.
+// Unmanaged is an object that has a manifest in the component, but is not in the inventory. The component only
+// waits for it, or keeps it out of the cluster.
 type Unmanaged struct {
 	Key string `json:"key"`
 	// ID has a namespace even if the type may need none, because the type may not be served yet.
@@ -19,7 +20,8 @@ type Unmanaged struct {
 	FailedWhen string `json:"failedWhen,omitempty"`
 }
 
-// UnmanagedOf returns the entries for objects of a component. prefix is that of the annotations.
+// UnmanagedOf returns the record's entries for such objects of a component. prefix is the provider's
+// annotation_prefix.
 func UnmanagedOf(wants []*component.Want, c component.Component, prefix string) []Unmanaged {
 	var all []Unmanaged
 	for _, want := range wants {
@@ -27,6 +29,7 @@ func UnmanagedOf(wants []*component.Want, c component.Component, prefix string) 
 		hints := want.Policies.StatusHints
 		id.Namespace = cmp.Or(id.Namespace, c.ObjectNamespace())
 		_, hint := object.Annotation(want.Object.GetAnnotations(), prefix, "status-hint")
+
 		all = append(all, Unmanaged{
 			Key:        want.Key,
 			ID:         id,

@@ -10,31 +10,38 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// webhookWait lets the provider's own objects outlast the restart of a policy engine, like those of a component.
-// The zero value does not wait.
+// webhookWait repeats the writes of records, backups and Leases while an admission webhook is down, as during
+// the restart of a policy engine. The zero value does not wait.
 type webhookWait struct {
+	// grace is how long a write is repeated.
 	grace time.Duration
 	sink  progress.Sink
 }
 
-func webhookWaitOf(s *session.Access, namespace, name string) webhookWait {
-	return webhookWait{grace: s.WebhookGrace, sink: s.Sink(component.Identity{Namespace: namespace, Name: name})}
+// webhookWaitOf returns a wait that shows up in the progress of the component with a namespace and name.
+func webhookWaitOf(access *session.Access, namespace, name string) webhookWait {
+	return webhookWait{
+		grace: access.WebhookGrace,
+		sink:  access.Sink(component.Identity{Namespace: namespace, Name: name}),
+	}
 }
 
-// outlast repeats a write while its webhook does not answer. It also blames the webhook if the context ends in the
-// middle of a further attempt.
-func (w webhookWait) outlast(ctx context.Context, write func() error) error {
-	var silence error
+// retry calls write, and repeats it while an admission webhook does not answer, until the grace period ends.
+func (w webhookWait) retry(ctx context.Context, write func() error) error {
+	var webhookErr error
 	_, err := cluster.Repeat(ctx, cluster.RetryPolicy{cluster.Webhook: w.grace}, func() (struct{}, error) {
 		err := write()
-		if silence == nil && cluster.ReasonOf(err) == cluster.Webhook {
-			silence = err
+		if webhookErr == nil && cluster.ReasonOf(err) == cluster.Webhook {
+			// The user is told of the wait once, at the first failure.
+			webhookErr = err
 			w.sink.Emit(ctx, progress.Retrying(err))
 		}
 		return struct{}{}, err
 	})
-	if err != nil && silence != nil && ctx.Err() != nil {
-		return silence
+
+	if err != nil && webhookErr != nil && ctx.Err() != nil {
+		// The context may have ended in the middle of a further attempt, whose error would not name the webhook.
+		return webhookErr
 	}
 	return err
 }

@@ -12,40 +12,61 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// noteDataOwner stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
-// resource gets its PVCs from [observe.AddOwnedPVCs].
+// noteDataOwner stores a snapshot of an object that can hold data: a PVC, PV, Namespace, CRD, StatefulSet or custom
+// resource. A plan uses it to announce which data its apply destroys. live is nil if the LIST has not returned
+// the object.
 func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
+	// A custom resource only holds data through the PVCs that it owns, which [observe.AddOwnedPVCs] adds later.
+	// The component cannot destroy any with one that is missing, or that belongs to another owner.
 	kind := item.ID.GroupKind()
 	absentOrShared := live == nil || item.OwnedByOthers
 	customWithoutOwnPVCs := loss.IsCustom(kind) && absentOrShared
 	if !loss.IsDataOwner(kind) || customWithoutOwnPVCs {
 		return nil
 	}
+
+	// A patched object lacks the component's label, so no LIST returns it. But a patch can destroy data, too,
+	// as when it scales down a StatefulSet.
 	if live == nil && item.IsPatch {
 		if live, err = observe.GetItem(ctx, r.in.Access, item); err != nil {
 			return err
 		}
 	}
+
+	// The snapshot also says which fields the next update resets, such as a retention policy. That depends on
+	// whose fields it takes over. The order matters: an object that a takeover has labelled is no longer Helm's,
+	// even if that takeover is unfinished.
 	snapshot := loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID, Gone: true}}
 	switch {
 	case live == nil:
+		// The snapshot says that the object is gone.
 	case item.IsPatch:
+		// The snapshot has the values that return when the patch is taken back.
 		snapshot, err = observe.PatchedSnapshotOf(r.in.Access, live, r.in.Owner, item.Undo)
 	case observe.WasOnlyLabelled(r.in.Access, live, r.in.Record):
+		// The object has left the chart in a takeover, so Helm still manages its fields.
 		snapshot = observe.SnapshotOf(r.in.Access, live, observe.AfterTakeover)
 	case record.TakingOver(r.in.Record):
+		// The next update adopts the object from its Helm release.
 		snapshot = observe.SnapshotOf(r.in.Access, live, observe.FromRelease)
 	default:
 		snapshot = observe.SnapshotOf(r.in.Access, live, observe.NoAdoption)
 	}
+
+	// Add the PVCs that can be deleted with the object.
 	switch {
 	case err != nil, live == nil:
+		// There is no object whose PVCs could be read.
 	case r.mayLosePVCs(snapshot.DataOwner):
+		// It is a StatefulSet, and gets the PVCs of its volumeClaimTemplates.
 		snapshot.DataOwner, err = r.pvcs.DataOwner(ctx, r.in.Access.Cluster, live)
 	case len(item.NamedPVCs) > 0:
+		// It is a Namespace whose deletion was interrupted. It gets those of the announced PVCs that still exist.
 		err = r.pvcs.FindApproved(ctx, r.in.Access.Cluster, &snapshot.DataOwner, item.NamedPVCs)
 	}
+	// The user can protect a single PVC with a delete policy in its annotations.
 	observe.ReadPVCPolicies(r.in.Access, snapshot.PVCs)
+
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.result.DataOwners[item.Key] = snapshot
@@ -53,18 +74,22 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 }
 
 // unrecordedData returns the objects that can hold data, and that a killed apply has written without recording
-// that. Otherwise, no plan would name their data, and they would outlive the component. That is still the case
-// for an object that cannot be read, which may be the very reason why it was never applied.
+// that. Otherwise, no plan would announce the loss of their data, and they would outlive the component.
 func (r *refresher) unrecordedData(ctx context.Context) observe.LiveObjects {
+	// An item without planned JSON was never applied, as far as the record knows.
 	items := slices.DeleteFunc(slices.Clone(r.in.Record.Inventory), func(item record.Item) bool {
 		return item.Planned != "" || !loss.IsDataOwner(item.ID.GroupKind())
 	})
+
+	// Errors are ignored. A missing permission, for example, may be the very reason why an object was never applied.
 	listed, _, _ := observe.ListWith(ctx, r.in.Access, r.in.Owner, items,
 		func(ctx context.Context, target observe.ListTarget, selector string) ([]unstructured.Unstructured, error) {
 			return observe.ListIn(ctx, r.in.Access, target, selector, items, observe.LeaveOut)
 		})
+
 	found := observe.LiveObjects{}
 	for _, item := range items {
+		// Only the ownership label shows that an apply has written the object.
 		live := listed[item.ID]
 		if live != nil && r.in.Access.OwnerLabels().OwnerOf(live).Hash == r.in.Owner.Hash {
 			found[item.ID] = live
@@ -73,15 +98,17 @@ func (r *refresher) unrecordedData(ctx context.Context) observe.LiveObjects {
 	return found
 }
 
-// mayLosePVCs reports whether a plan may have to name the PVCs of a StatefulSet. Even if it retains
-// them, they are deleted with a Namespace of the component.
+// mayLosePVCs reports whether an object is a StatefulSet whose PVCs an apply or a destroy can delete.
 func (r *refresher) mayLosePVCs(dataOwner loss.DataOwner) bool {
 	if dataOwner.ID.GroupKind() != object.StatefulSetKind {
 		return false
 	}
+	// Its persistentVolumeClaimRetentionPolicy says Delete, for whenDeleted or for whenScaled.
 	if dataOwner.Rules.DeletesPVCs() || dataOwner.Rules.DeletesSurplusPVCs() {
 		return true
 	}
+
+	// Even retained PVCs are deleted with their Namespace, if the component contains it.
 	namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: dataOwner.ID.Namespace}
 	return r.in.Record.Find(namespace) != nil
 }

@@ -13,25 +13,34 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// formerToolWarnings warns if Flux or Argo CD has labelled objects again after their adoption. With equal manifests,
-// the plan is empty, and the move looks finished. During a takeover, the plan gives this warning.
+// formerToolWarnings warns if Flux or Argo CD has labelled objects again after their adoption, and so can still delete
+// them. With equal manifests, the plan is empty, and the move to Terraform looks finished.
 func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObjects) []fault.Warning {
+	// During the takeover of a Helm release, the plan gives this warning. skip_checks = ["gitops"] turns it off.
 	if record.TakingOver(r.in.Record) || r.in.Access.Options.SkipChecks.Has(component.CheckGitOps) {
 		return nil
 	}
+
+	// An annotation such as "prune: disabled" protects an object from its tool, unless our next update removes it.
+	// It may if it takes over the fields of the annotation's manager, as with the update policy ssa-override.
 	takesOver := func(entry metav1.ManagedFieldsEntry) bool {
 		const overrides = true
 		return observe.IsTakenOver(r.in.Access, entry, overrides, observe.NoAdoption)
 	}
+
 	deletable := gitops.Deletable{}
 	for _, item := range r.in.Record.Inventory {
 		found := live[item.ID]
 		switch {
 		case found == nil, item.Hook, item.OwnedByOthers, item.IsPatch, len(gitops.DeployersOf(found)) == 0:
+			// Only a regular object of the component counts, and only if its metadata names a HelmRelease,
+			// a Kustomization or an Application. The next cases rely on that.
 		case item.Digest != record.CreateOnceDigest:
-			manifest, _ := object.DecodeCanonical(item.Planned) // The comparison reports an unreadable object.
+			// The usual case: the component keeps the object up to date.
+			manifest, _ := object.DecodeCanonical(item.Planned) // The comparison reports unreadable JSON.
 			deletable.Add(gitops.Object{Live: found, Manifest: manifest, TakesOver: takesOver})
 		case gitops.HoldsData(item.ID):
+			// An object that is created once only counts if it is a PVC or a Namespace. No update changes it.
 			deletable.Add(gitops.Object{Live: found})
 		}
 	}

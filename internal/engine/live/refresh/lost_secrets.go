@@ -23,6 +23,7 @@ func (r *refresher) findLostSecrets(ctx context.Context) ([]string, error) {
 
 	var lost []string
 	for _, item := range r.in.Record.Inventory {
+		// An object with JSON in the refreshed state is not missing.
 		if r.result.StateJSON[item.Key] != "" || !mayHavePassword(item, r.in.Access.Options.AnnotationPrefix) {
 			continue
 		}
@@ -52,7 +53,7 @@ func mayHavePassword(item record.Item, annotationPrefix string) bool {
 		return !item.Hook
 	}
 
-	content, _ := object.DecodeCanonical(item.Planned) // An unreadable text has no data.
+	content, _ := object.DecodeCanonical(item.Planned) // Unreadable JSON has no data.
 	secret := unstructured.Unstructured{Object: content}
 
 	// The apply itself deletes an object with a purge order, which every hook with hook-succeeded has.
@@ -60,7 +61,7 @@ func mayHavePassword(item record.Item, annotationPrefix string) bool {
 	return purgeOrder == "" && (content["data"] != nil || content["stringData"] != nil)
 }
 
-// lostSecretsWarning is for a restore that has left out the Secrets, and with them the record.
+// lostSecretsWarning returns the warning for a restore that has left out the Secrets, and with them the record.
 func lostSecretsWarning(id component.Identity, recordKey string, secrets []string) fault.Warning {
 	count := len(secrets)
 	heading := fmt.Sprintf(" Its record %s no longer exists, and neither %s:",

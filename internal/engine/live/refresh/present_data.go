@@ -15,39 +15,48 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// PresentData returns [record.Private.DataOwners] as a refresh would find them now. If the cluster does not tell
-// in time, it returns those of the prior state.
+// PresentData returns [record.Private.DataOwners] as a refresh would find them now. The plan of a deletion uses them
+// to announce the data that will be lost, which an outdated state may lack. If the cluster does not tell in time,
+// PresentData returns those of the prior state.
 func PresentData(
-	ctx context.Context, s *session.Access, id component.Identity, prior record.Prior,
+	ctx context.Context, access *session.Access, id component.Identity, prior record.Prior,
 ) map[string]loss.Snapshot {
-	known := prior.Private.DataOwners
+	fromState := prior.Private.DataOwners
+	// Until the record is read, the state's copy of the inventory stands in for it.
 	rec := record.FromPrivate(id, component.OwnerWithID(prior.Private.Owner), prior)
+
+	offline := access.Cluster == nil
 	// The objects of a Helm release have no label to be listed by.
-	offline := s.Cluster == nil
 	isHelmRelease := prior.Private.Release != nil
 	if offline || isHelmRelease || len(dataItems(rec)) == 0 {
-		return known
+		return fromState
 	}
-	ctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
+
+	ctx, cancel := context.WithTimeout(ctx, access.ReadTimeout)
 	defer cancel()
-	here, err := record.Find(ctx, s, id)
-	if err != nil || prior.Private.IsElsewhere(here.ClusterID) {
-		return known
+	found, err := record.Find(ctx, access, id)
+	// If the provider now points to another cluster, its objects say nothing about the state's.
+	if err != nil || prior.Private.IsElsewhere(found.ClusterID) {
+		return fromState
 	}
-	if here.Record != nil {
-		rec = here.Record
+	if found.Record != nil {
+		rec = found.Record
 	}
+
 	r := &refresher{
-		in:     Input{Access: s, Owner: here.Owner, Record: rec},
+		in:     Input{Access: access, Owner: found.Owner, Record: rec},
 		result: Result{DataOwners: map[string]loss.Snapshot{}},
 	}
-	r.pvcs.OwnerTimeout = s.ReadTimeout
-	maps.Copy(r.result.DataOwners, known)
+	r.pvcs.OwnerTimeout = access.ReadTimeout
+
+	// CRDs are not read again, so their snapshots come from the state.
+	maps.Copy(r.result.DataOwners, fromState)
 	maps.DeleteFunc(r.result.DataOwners, func(_ string, snapshot loss.Snapshot) bool {
 		return snapshot.ID.GroupKind() != crd.Kind
 	})
+
 	if err := r.readData(ctx); err != nil {
-		return known
+		return fromState
 	}
 	return r.result.DataOwners
 }
@@ -59,13 +68,14 @@ func dataItems(rec *record.Record) []record.Item {
 	})
 }
 
-// readData takes the snapshots of a refresh, without its comparisons.
+// readData fills the result's DataOwners as a refresh does, but checks no object for drift.
 func (r *refresher) readData(ctx context.Context) error {
 	items := dataItems(r.in.Record)
 	live, err := observe.ListOwned(ctx, r.in.Access, r.in.Owner, items)
 	if err != nil {
 		return err
 	}
+
 	var group errgroup.Group
 	group.SetLimit(r.in.Access.Options.Workers)
 	for _, item := range items {
@@ -74,5 +84,7 @@ func (r *refresher) readData(ctx context.Context) error {
 	if err := group.Wait(); err != nil {
 		return err
 	}
+
+	// Deleting a custom resource, such as a database, also deletes the PVCs that it owns.
 	return observe.AddOwnedPVCs(ctx, r.in.Access, &r.pvcs, r.result.DataOwners)
 }

@@ -17,33 +17,40 @@ import (
 type remains struct {
 	workload       bool
 	customResource bool
-	// pvc includes those from the templates of a StatefulSet.
+	// pvc is a PVC of the inventory, or one from the volumeClaimTemplates of a StatefulSet.
 	pvc bool
 	// otherData is a PersistentVolume, a PVC that the pods only mount, or one that the user may not list.
 	otherData bool
 }
 
-// showInstallation reports whether the work of the install hooks may still exist.
+// showInstallation reports whether the remains show that the component is still installed. The work of its install
+// hooks, such as an initialized database, may then still exist.
 func (rest remains) showInstallation() bool {
 	return rest.workload || rest.pvc || rest.customResource
 }
 
-// findRemains stops at the first workload, because the rest then changes neither the hooks nor the warnings.
+// findRemains fills r.remains for a component whose record is lost. They decide whether the next apply may run
+// install hooks, and whether the user is told to restore a backup first.
 func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) error {
 	for _, item := range r.in.Record.Inventory {
 		found := r.remains.fieldFor(item)
 		if found == nil || *found {
+			// The object does not count, or another one of its sort is known to exist.
 			continue
 		}
+
 		exists, err := r.exists(ctx, item, live)
 		if err != nil {
 			return err
 		}
 		*found = exists
+
 		if r.remains.workload {
+			// One workload is enough. The rest would change neither the hooks nor the warnings.
 			return nil
 		}
 		if isWorkload(item) {
+			// This workload is gone, but its PVCs may have outlived it.
 			if err := r.findPVCsOf(ctx, item); err != nil {
 				return err
 			}
@@ -52,10 +59,11 @@ func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) e
 	return nil
 }
 
-// fieldFor returns the field that an existing object sets; nil if the object says nothing about data.
+// fieldFor returns the field that becomes true if an object exists; nil if the object says nothing about data.
 func (rest *remains) fieldFor(item record.Item) *bool {
 	switch kind := item.ID.GroupKind(); {
 	case item.OwnedByOthers:
+		// This comes first: whatever its kind, such an object also exists without the component.
 		return nil
 	case isWorkload(item):
 		return &rest.workload
@@ -69,35 +77,43 @@ func (rest *remains) fieldFor(item record.Item) *bool {
 	return nil
 }
 
-// exists also finds an object without the component's label. One of an unreadable kind may exist, so it counts.
+// exists reports whether the object of an item exists, also without the component's label. listed are the objects
+// that need no request, and may be nil.
 func (r *refresher) exists(ctx context.Context, item record.Item, listed observe.LiveObjects) (bool, error) {
+	// If a kind cannot be read now, as when its conversion webhook is down, the object may well exist.
 	_, isUnreadable := r.result.Unreadable[item.ID.GroupKind()]
 	if listed[item.ID] != nil || isUnreadable {
 		return true, nil
 	}
+
 	live, err := observe.GetItem(ctx, r.in.Access, &item)
 	if item.Planned == "" && cluster.ReasonOf(err) == cluster.Forbidden {
-		return false, nil // That may be why the object was never applied.
+		// The state has no JSON of the object, and the missing permission may be why it was never applied.
+		return false, nil
 	}
 	return live != nil, err
 }
 
-// findPVCsOf looks for the PVCs of a workload that no longer exists.
+// findPVCsOf looks for the PVCs of a workload that no longer exists, and notes them in r.remains.
 func (r *refresher) findPVCsOf(ctx context.Context, workload record.Item) error {
 	mounts := loss.MountsIn(workload.ID, workload.Planned)
-	// After a stored refresh, the state no longer has the templates of a missing StatefulSet.
+	// After "apply -refresh-only", the state no longer has the volumeClaimTemplates of a missing StatefulSet.
 	templatesUnknown := workload.ID.GroupKind() == object.StatefulSetKind && workload.Planned == ""
 	if len(mounts) == 0 && !templatesUnknown {
 		return nil
 	}
+
+	// If RBAC forbids the LIST, allowed is false. An access proxy refuses in other words, which arrive as Denied.
 	pvcs, allowed, err := r.pvcs.In(ctx, r.in.Access.Cluster, workload.ID.Namespace)
-	// An access proxy refuses in other words than RBAC.
 	if err != nil && cluster.ReasonOf(err) != cluster.Denied {
 		return r.in.Access.ConnectionError(err)
 	}
 	if err != nil || !allowed {
+		// The PVCs cannot be listed, so they may exist.
 		r.remains.otherData = true
 	}
+
+	// A StatefulSet names its PVCs TEMPLATE-STATEFULSET-ORDINAL, such as data-db-0.
 	ofReplica := regexp.MustCompile("-" + regexp.QuoteMeta(workload.ID.Name) + `-\d+$`)
 	for _, pvc := range pvcs {
 		isMounted := mounts.Cover(object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name})
@@ -106,6 +122,7 @@ func (r *refresher) findPVCsOf(ctx context.Context, workload record.Item) error 
 		case mayBeMounted && ofReplica.MatchString(pvc.Name):
 			r.remains.pvc = true
 		case isMounted:
+			// Any other PVC may be one that the user has created beforehand, so it shows no installation.
 			r.remains.otherData = true
 		}
 	}
@@ -117,18 +134,20 @@ func isNamespacedPart(item record.Item) bool {
 	return item.Namespaced && !item.Hook && !item.OwnedByOthers
 }
 
-// isWorkload leaves out Jobs, because they end.
+// isWorkload reports whether an object is a regular one of the component that runs pods, such as a Deployment.
+// Jobs do not count, because they end.
 func isWorkload(item record.Item) bool {
 	kind := item.ID.GroupKind()
 	return isNamespacedPart(item) && object.ControlsPods(kind) && kind != object.JobKind
 }
 
-// isInstallTask reports whether a hook is a Job or a Pod without an upgrade event.
+// isInstallTask reports whether a Helm hook is a Job or a Pod that runs in an installation, but not in an upgrade.
 func isInstallTask(hook *record.Item) bool {
 	if kind := hook.ID.GroupKind(); kind != object.JobKind && kind != object.PodKind {
 		return false
 	}
-	content, _ := object.DecodeCanonical(hook.Planned) // An unreadable text has no events.
+
+	content, _ := object.DecodeCanonical(hook.Planned) // Unreadable JSON has no events.
 	events, _ := jsonvalue.At(content, "metadata", "annotations", "helm.sh/hook").(string)
 	events = strings.ToLower(events)
 	return strings.Contains(events, "-install") && !strings.Contains(events, "-upgrade")

@@ -73,8 +73,8 @@ func TestHarmlessChangesHaveNoEffect(t *testing.T) {
 			for _, written := range objects {
 				obj := runtime.DeepCopyJSON(written)
 				pruning.Prune(obj, was.structural, true)
-				if isHarmless(was.source, is.source, changes, false) && len(change.lost(obj)) > 0 ||
-					isHarmless(was.source, is.source, changes, true) && len(change.invalid(t.Context(), obj)) > 0 {
+				if isHarmless(was.source, is.source, changes, false) && len(change.lostFields(obj)) > 0 ||
+					isHarmless(was.source, is.source, changes, true) && len(change.newViolations(t.Context(), obj)) > 0 {
 					t.Errorf("%v is affected by the change from\n%v to\n%v", obj, was.source, is.source)
 				}
 			}

@@ -12,6 +12,7 @@ import (
 func Refusal(crdObject, obj *unstructured.Unstructured) error {
 	compiled := compile(crd.SchemasOf(crdObject)[obj.GroupVersionKind().Version])
 	if compiled == nil {
+		// The CRD has no usable schema for the object's version, so there is nothing to validate with.
 		return nil
 	}
 	return validation.ValidateCustomResource(nil, obj.Object, compiled.values).ToAggregate()

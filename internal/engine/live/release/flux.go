@@ -20,33 +20,42 @@ const (
 // fluxManager is the field manager of the release Secrets that Flux writes.
 const fluxManager = "helm-controller"
 
-// DropFluxLabels makes a recorded manifest the one that its chart has rendered.
+// DropFluxLabels removes the labels that Flux has added to a manifest of a release, so that it is as its chart has
+// rendered it.
 func DropFluxLabels(manifest *unstructured.Unstructured) {
 	value, _, _ := unstructured.NestedFieldNoCopy(manifest.Object, "metadata", "labels")
 	labels, _ := value.(map[string]any)
 	if labels[FluxNameLabel] == nil || labels[FluxNamespaceLabel] == nil {
+		// Flux always adds both.
 		return
 	}
+
 	delete(labels, FluxNameLabel)
 	delete(labels, FluxNamespaceLabel)
 	if len(labels) == 0 {
+		// The chart has rendered no labels of its own.
 		unstructured.RemoveNestedField(manifest.Object, "metadata", "labels")
 	}
 }
 
-// FindOwner returns the installed release that the annotations of a live object name; nil if there is none. With
-// targetNamespace, Flux stores the release beside the HelmRelease, unless storageNamespace names a third place.
+// FindOwner returns the installed release that the annotations of a live object name; nil if there is none.
 func FindOwner(ctx context.Context, c *cluster.Cluster, live *unstructured.Unstructured) (*History, error) {
 	namespace := live.GetAnnotations()[NamespaceAnnotation]
 	name := live.GetAnnotations()[NameAnnotation]
+
+	// Helm stores a release in its own namespace. Only Flux stores it elsewhere, and it labels its objects.
 	found, err := findInstalled(ctx, c, namespace, namespace, name)
-	ofFlux := live.GetLabels()[FluxNamespaceLabel]
-	if found != nil || err != nil || ofFlux == "" {
+	fluxNamespace := live.GetLabels()[FluxNamespaceLabel]
+	if found != nil || err != nil || fluxNamespace == "" {
 		return found, err
 	}
-	if found, err := findInstalled(ctx, c, ofFlux, namespace, name); found != nil || err != nil {
+
+	// With targetNamespace, Flux stores the release beside the HelmRelease.
+	if found, err := findInstalled(ctx, c, fluxNamespace, namespace, name); found != nil || err != nil {
 		return found, err
 	}
+
+	// With storageNamespace, it can be in any namespace.
 	elsewhere, err := FindElsewhere(ctx, c, namespace, name)
 	if len(elsewhere) == 0 {
 		return nil, err
@@ -56,10 +65,11 @@ func FindOwner(ctx context.Context, c *cluster.Cluster, live *unstructured.Unstr
 
 // FindElsewhere returns the installed releases of a namespace that Flux stores in other namespaces.
 func FindElsewhere(ctx context.Context, c *cluster.Cluster, namespace, name string) ([]*History, error) {
-	list, err := c.ListMetadata(ctx, secrets, "", revisions(name))
+	list, err := c.ListMetadata(ctx, secretType, "", revisionSelector(name))
 	if err != nil {
 		return nil, fmt.Errorf("searching all namespaces for the Helm release %s/%s: %w", namespace, name, err)
 	}
+
 	var storages []string
 	for _, revision := range list {
 		byFlux := slices.ContainsFunc(revision.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
@@ -70,6 +80,8 @@ func FindElsewhere(ctx context.Context, c *cluster.Cluster, namespace, name stri
 		}
 	}
 	slices.Sort(storages)
+
+	// Only the content of these Secrets says which namespace their release has.
 	var all []*History
 	for _, storage := range slices.Compact(storages) {
 		found, err := findInstalled(ctx, c, storage, namespace, name)
@@ -83,12 +95,14 @@ func FindElsewhere(ctx context.Context, c *cluster.Cluster, namespace, name stri
 	return all, nil
 }
 
-// findInstalled returns the release in a storage namespace, unless it is uninstalled or belongs to another namespace.
+// findInstalled returns the release whose Secrets are in the namespace storage. It returns nil if there is none, if
+// it is uninstalled, or if it is a release of another namespace. An empty namespace matches any.
 func findInstalled(ctx context.Context, c *cluster.Cluster, storage, namespace, name string) (*History, error) {
 	found, err := Find(ctx, c, storage, name)
 	if found == nil {
 		return nil, err
 	}
+
 	ofOtherNamespace := namespace != "" && found.Namespace != namespace
 	if found.Uninstalled() || ofOtherNamespace {
 		return nil, err

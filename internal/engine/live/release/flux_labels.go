@@ -8,17 +8,20 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// LabelledByFlux returns the recorded objects that Flux has labelled. The live objects lose these labels in a takeover,
-// even if that fails. An object without a namespace gets that of the release, whatever its scope.
+// LabelledByFlux returns the objects of the release's manifest that Flux has labelled. The live objects lose these
+// labels in a takeover, even if that fails. An object without a namespace gets that of the release, whatever its scope.
 func (r *Release) LabelledByFlux() (objects []*unstructured.Unstructured) {
 	for document := range strings.SplitSeq(r.Manifest, "\n---") {
 		recorded := &unstructured.Unstructured{}
+		// The search saves parsing the documents of a release that Flux has not installed.
 		if !strings.Contains(document, FluxNameLabel) {
 			continue
 		}
 		if err := yaml.Unmarshal([]byte(document), &recorded.Object); err != nil {
 			continue
 		}
+
+		// The label's name may also have occurred elsewhere in the document, as in a selector.
 		if recorded.GetLabels()[FluxNameLabel] != "" {
 			recorded.SetNamespace(cmp.Or(recorded.GetNamespace(), r.Namespace))
 			objects = append(objects, recorded)

@@ -18,8 +18,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// secrets is the type of Secrets, which needs no discovery.
-var secrets = object.Type{
+// secretType is the type of Secrets, which needs no discovery.
+var secretType = object.Type{
 	GVK:        corev1.SchemeGroupVersion.WithKind("Secret"),
 	Resource:   corev1.SchemeGroupVersion.WithResource("secrets"),
 	Namespaced: true,
@@ -32,12 +32,12 @@ const contentKey = "release"
 // maxContent limits the decompressed size of a revision.
 const maxContent = 256 << 20
 
-// revisions returns the label selector for the Secrets of a release.
-func revisions(name string) string { return "owner=helm,name=" + name }
+// revisionSelector returns the label selector for the Secrets of a release, of which each revision has one.
+func revisionSelector(name string) string { return "owner=helm,name=" + name }
 
-// secretsOf returns the Secrets of all revisions.
+// secretsOf returns the Secrets of all revisions of a release. There are none if the namespace does not exist.
 func secretsOf(ctx context.Context, c *cluster.Cluster, namespace, name string) ([]unstructured.Unstructured, error) {
-	list, err := c.List(ctx, secrets, namespace, revisions(name))
+	list, err := c.List(ctx, secretType, namespace, revisionSelector(name))
 	if reason := cluster.ReasonOf(err); err != nil && (reason == cluster.NotFound || reason == cluster.NamespaceMissing) {
 		return nil, nil
 	}
@@ -47,15 +47,16 @@ func secretsOf(ctx context.Context, c *cluster.Cluster, namespace, name string) 
 	return list, nil
 }
 
-// stored is the content of a Secret.
-type stored struct {
+// storedRevision is the content of one of Helm's Secrets.
+type storedRevision struct {
 	helm.Release
 	// ApplyMethod is set by Helm 4, and never by Helm 3.
 	ApplyMethod string `json:"apply_method"`
 }
 
 // decode reads the revision in a Secret. Its errors do not quote the content.
-func decode(secret *unstructured.Unstructured) (*stored, error) {
+func decode(secret *unstructured.Unstructured) (*storedRevision, error) {
+	// The entry is encoded in base64 twice: by Helm, and by Kubernetes like all data of a Secret.
 	text, _, _ := unstructured.NestedString(secret.Object, "data", contentKey)
 	once, err := base64.StdEncoding.DecodeString(text)
 	if err != nil || len(once) == 0 {
@@ -65,6 +66,7 @@ func decode(secret *unstructured.Unstructured) (*stored, error) {
 	if err != nil {
 		return nil, fmt.Errorf("its Secret %s: %w", secret.GetName(), err)
 	}
+
 	reader, err := gzip.NewReader(bytes.NewReader(packed))
 	if err != nil {
 		return nil, fmt.Errorf("its Secret %s: %w", secret.GetName(), err)
@@ -73,19 +75,22 @@ func decode(secret *unstructured.Unstructured) (*stored, error) {
 	if err != nil {
 		return nil, fmt.Errorf("its Secret %s: %w", secret.GetName(), err)
 	}
-	found := &stored{}
+
+	found := &storedRevision{}
 	if json.Unmarshal(content, found) != nil {
+		// The parser's own error could quote a secret value.
 		return nil, errors.New("its content is not in the format of Helm 3")
 	}
 	return found, nil
 }
 
-// encode writes a revision into its Secret.
+// encode puts a revision into its Secret, the reverse of [decode]. It sends no request.
 func encode(secret *unstructured.Unstructured, revision *helm.Release) error {
 	content, err := json.Marshal(revision)
 	if err != nil {
 		return err
 	}
+
 	var packed bytes.Buffer
 	writer := gzip.NewWriter(&packed)
 	if _, err := writer.Write(content); err != nil {
@@ -94,9 +99,13 @@ func encode(secret *unstructured.Unstructured, revision *helm.Release) error {
 	if err := writer.Close(); err != nil {
 		return err
 	}
+
+	// Helm finds revisions by this label, so it must agree with the content.
 	labels := secret.GetLabels()
 	labels["status"] = revision.Info.Status.String()
 	secret.SetLabels(labels)
+
+	// Helm encodes the entry in base64, and Kubernetes does so again.
 	once := base64.StdEncoding.EncodeToString(packed.Bytes())
 	twice := base64.StdEncoding.EncodeToString([]byte(once))
 	return unstructured.SetNestedField(secret.Object, twice, "data", contentKey)

@@ -14,22 +14,31 @@ func StripCredentials(text string) string {
 	if !strings.Contains(text, "://") {
 		return text // This only saves the time of the regular expression.
 	}
-	return addresses.ReplaceAllStringFunc(text, func(address string) string {
-		public, _ := splitAddress(address)
-		return public
-	})
+	public, _ := splitText(text)
+	return public
 }
 
 // CredentialsIn returns the credentials in the URLs of a value.
 func CredentialsIn(value any) []string {
 	var all []string
 	for _, text := range jsonvalue.Texts(value) {
-		for _, address := range addresses.FindAllString(text, -1) {
-			_, secrets := splitAddress(address)
-			all = append(all, secrets...)
-		}
+		_, secrets := splitText(text)
+		all = append(all, secrets...)
 	}
 	return all
+}
+
+// splitText separates a text from the secrets in its URLs.
+func splitText(text string) (public string, secrets []string) {
+	strip := func(address string) string {
+		stripped, found := splitAddress(address)
+		secrets = append(secrets, found...)
+		return stripped
+	}
+
+	public = wholeAddress.ReplaceAllStringFunc(text, strip)
+	public = addresses.ReplaceAllStringFunc(public, strip)
+	return public, secrets
 }
 
 // splitAddress separates a URL from its secrets: the password, a token in the place of the user
@@ -83,6 +92,10 @@ func splitAddress(address string) (public string, secrets []string) {
 	}
 	return head, secrets
 }
+
+// wholeAddress matches a text that is one URL. It can contain characters that would end a URL within a sentence, as
+// in ?user=auth0|1&token=….
+var wholeAddress = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9+.-]*://\S+$`)
 
 // addresses matches the URLs in a text.
 var addresses = regexp.MustCompile(`[A-Za-z][A-Za-z0-9+.-]*://[^\s"'<>|\\^` + "`" + `]+`)

@@ -56,6 +56,8 @@ func (c Config) loadKubeconfig() (clientcmd.ConfigAccess, *api.Config, error) {
 	if err != nil {
 		// For a file that is no YAML mapping, client-go appends the names of its Go types. Leave these out.
 		text, _, _ := strings.Cut(err.Error(), "; json parse error")
+		// If two users have the same name, it appends all users with their tokens.
+		text, _, _ = strings.Cut(text, " in list: ")
 		return rules, nil, c.optionError("config_paths", "it is not a valid kubeconfig: %s", text)
 	}
 	return rules, kubeconfig, nil

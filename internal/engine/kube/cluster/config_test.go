@@ -265,6 +265,10 @@ func TestRESTErrors(t *testing.T) {
 		"a file that is no YAML":  {Config{ConfigPaths: []string{write(t, "broken", "users: [{token: "+secret)}}, []string{"config_paths: ", "broken"}},
 		"a file of another shape": {Config{ConfigPaths: []string{write(t, "shape", "users: "+secret)}}, []string{"config_paths: ", "shape"}},
 		"a file of another kind":  {Config{ConfigPaths: []string{write(t, "kind", "kind: Secret\napiVersion: v1\ndata: {a: "+secret+"}")}}, []string{"config_paths: ", "kind"}},
+		"a file with the same user twice": {
+			Config{ConfigPaths: []string{write(t, "twice", "users: [{name: admin, user: {token: "+secret+"}}, {name: admin, user: {}}]")}},
+			[]string{"config_paths: ", "twice", `duplicate name "admin"`},
+		},
 		"a file without a current context": {
 			Config{ConfigPaths: []string{write(t, "no-context", strings.Replace(testKubeconfig, "current-context: eu", "", 1))}},
 			[]string{"no current-context", "config_context", "anonymous, dangling, eu"},

@@ -64,7 +64,8 @@ func WithSigned(values component.Generated, ids []string) []string {
 				all[id] = true
 			}
 			if signed && all[id] && !hasKey(authority) {
-				// A CA whose key is not known cannot sign the new certificate, so it is renewed, too.
+				// A CA whose key is not known cannot sign the new certificate, so it is renewed, too. So is the
+				// password of a hash, which has no key either.
 				all[value.SignedBy] = true
 			}
 		}
@@ -77,7 +78,9 @@ func WithSigned(values component.Generated, ids []string) []string {
 func Unsigning(values component.Generated) []string {
 	var ids []string
 	for _, value := range values {
-		if authority, signed := values[value.SignedBy]; signed && !hasKey(authority) {
+		// A hash derives from its password in the same way, but needs no key.
+		authority := values[value.SignedBy]
+		if Certificate(authority) != nil && !hasKey(authority) {
 			ids = append(ids, value.SignedBy)
 		}
 	}

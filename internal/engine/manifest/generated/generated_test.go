@@ -81,6 +81,27 @@ func TestWithSigned(t *testing.T) {
 	}
 }
 
+// A password is no CA without a key, although its hash derives from it.
+func TestUnsigning(t *testing.T) {
+	values := certificates(t, "365")
+	values["password"] = text("heron")
+	values["hash"] = component.GeneratedValue{Function: "bcrypt", SignedBy: "password", Value: json.RawMessage(`"$2a$10$x"`)}
+	if got := generated.Unsigning(values); len(got) > 0 {
+		t.Errorf("with the key of the CA, it would generate %v again", got)
+	}
+
+	var pair map[string]string
+	if err := json.Unmarshal(values["ca"].Value, &pair); err != nil {
+		t.Fatal(err)
+	}
+	pair["Key"] = ""
+	keyless, _ := json.Marshal(pair)
+	values["ca"] = component.GeneratedValue{Function: "genCA", Value: keyless}
+	if diff := cmp.Diff([]string{"ca", "web"}, generated.Unsigning(values)); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func text(value string) component.GeneratedValue {
 	encoded, _ := json.Marshal(value)
 	return component.GeneratedValue{Function: "randAlphaNum", Value: encoded}

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"net/url"
 	"os"
 	"time"
 
@@ -130,13 +131,13 @@ func post(ctx context.Context, address string, event fluxEvent) error {
 	}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(body))
 	if err != nil {
-		return err
+		return withoutAddress(err)
 	}
 	req.Header.Set("Content-Type", "application/json")
 
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
-		return err
+		return withoutAddress(err)
 	}
 	defer resp.Body.Close()
 	_, _ = io.Copy(io.Discard, io.LimitReader(resp.Body, 1<<16)) // so that the connection can be used again
@@ -144,4 +145,13 @@ func post(ctx context.Context, address string, event fluxEvent) error {
 		return errors.New("the server answered " + resp.Status)
 	}
 	return nil
+}
+
+// withoutAddress removes the URL from an error of the HTTP client. That client hides a password in it, so the redactor
+// would no longer recognise the address.
+func withoutAddress(err error) error {
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		return failed.Err
+	}
+	return err
 }

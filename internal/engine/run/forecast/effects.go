@@ -34,7 +34,8 @@ func (e Effects) IsGuessed() bool {
 
 // IDOf returns the object that a query asks for.
 func IDOf(q lookup.Query) object.ID {
-	return object.ID{Group: schema.FromAPIVersionAndKind(q.APIVersion, q.Kind).Group, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name}
+	group := schema.FromAPIVersionAndKind(q.APIVersion, q.Kind).Group
+	return object.ID{Group: group, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name}
 }
 
 // Match says that another component writes or deletes an object that a template looks up.
@@ -51,8 +52,9 @@ func (e Effects) Matches(q lookup.Query) (matches []Match) {
 	asked := IDOf(q)
 	for _, effect := range e {
 		for id, manifest := range effect.Objects {
-			if id.GroupKind() == asked.GroupKind() && (q.Name == "" || q.Name == id.Name) &&
-				(q.Namespace == "" || id.Namespace == "" || q.Namespace == id.Namespace) {
+			nameMatches := q.Name == "" || q.Name == id.Name
+			namespaceMatches := q.Namespace == "" || id.Namespace == "" || q.Namespace == id.Namespace
+			if id.GroupKind() == asked.GroupKind() && nameMatches && namespaceMatches {
 				matches = append(matches, Match{ID: id, Component: effect.Component, Manifest: manifest})
 			}
 		}

@@ -27,12 +27,15 @@ func appliesSavedPlan(line []string) bool {
 	for last > 0 && line[last] == "" {
 		last--
 	}
-	if command == 0 || line[command] != "apply" || last == command || strings.HasPrefix(line[last], "-") {
+	isApply := command != 0 && line[command] == "apply"
+	endsWithFile := last != command && !strings.HasPrefix(line[last], "-")
+	if !isApply || !endsWithFile {
 		return false
 	}
 	before := line[last-1]
-	return !strings.HasPrefix(before, "-") || strings.Contains(before, "=") ||
-		slices.Contains([]string{"auto-approve", "no-color", "json", "compact-warnings"}, strings.TrimLeft(before, "-"))
+	followsBareOption := strings.HasPrefix(before, "-") && !strings.Contains(before, "=")
+	booleanOptions := []string{"auto-approve", "no-color", "json", "compact-warnings"}
+	return !followsBareOption || slices.Contains(booleanOptions, strings.TrimLeft(before, "-"))
 }
 
 // destroys reports whether a command line is terraform destroy, or has the option -destroy.
@@ -47,7 +50,8 @@ func destroys(line []string) bool {
 
 // hasOption reports whether a boolean option is among the arguments.
 func hasOption(arguments []string, name string) bool {
+	spellings := []string{"-" + name, "--" + name, "-" + name + "=true", "--" + name + "=true"}
 	return slices.ContainsFunc(arguments, func(argument string) bool {
-		return slices.Contains([]string{"-" + name, "--" + name, "-" + name + "=true", "--" + name + "=true"}, argument)
+		return slices.Contains(spellings, argument)
 	})
 }

@@ -48,8 +48,11 @@ func OpenJournal(dir, run string) *Journal {
 	if err != nil {
 		return nil
 	}
-	return &Journal{dir: dir, run: run, own: own, read: map[string]int64{filepath.Base(own.Name()): -1}}
+	return &Journal{dir: dir, run: run, own: own, read: map[string]int64{filepath.Base(own.Name()): neverRead}}
 }
+
+// neverRead is the offset of the file of this process, whose lines are no news.
+const neverRead = -1
 
 // Write tells the other processes about an object.
 func (j *Journal) Write(move Move) {
@@ -70,7 +73,9 @@ func (j *Journal) News() []Move {
 	files, _ := os.ReadDir(j.dir)
 	var moves []Move
 	for _, file := range files {
-		if from := j.read[file.Name()]; from >= 0 && strings.HasPrefix(file.Name(), j.run+"-") {
+		from := j.read[file.Name()]
+		isOfThisRun := strings.HasPrefix(file.Name(), j.run+"-")
+		if from != neverRead && isOfThisRun {
 			moves = append(moves, j.newsIn(file.Name(), from)...)
 		}
 	}

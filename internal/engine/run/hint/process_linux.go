@@ -20,7 +20,8 @@ func readProcess(id int) (p process) {
 	stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", id))
 	// The name of the program is in parentheses, and may itself contain spaces and parentheses.
 	const startTime = 19 // among the fields after the name
-	if fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:])); len(fields) > startTime {
+	afterName := stat[bytes.LastIndexByte(stat, ')')+1:]
+	if fields := strings.Fields(string(afterName)); len(fields) > startTime {
 		p.started, _ = strconv.ParseInt(fields[startTime], 10, 64)
 	}
 	return p

@@ -109,7 +109,8 @@ func (m *Tracker) Gain(at Object, owner string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.passes.ownGains[gain{at, owner}] = true
-	if !m.gains[at][owner] || m.shares[gain{at, owner}] {
+	alreadyNoted := m.gains[at][owner] && !m.shares[gain{at, owner}]
+	if !alreadyNoted {
 		m.addGain(at, owner, false)
 		m.tell(noteGets, at, Loss{Owner: owner})
 	}
@@ -256,7 +257,8 @@ func (m *Tracker) learn() {
 		if err != nil {
 			continue
 		}
-		switch at := (Object{news.Cluster, id}); news.What {
+		at := Object{news.Cluster, id}
+		switch news.What {
 		case noteGets, noteShares:
 			m.addGain(at, news.Owner, news.What == noteShares)
 			m.foreign[at] = news.Owner

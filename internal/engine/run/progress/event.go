@@ -80,7 +80,8 @@ func WaveStarted(w Wave, actions string) Event {
 func WaveReady(w Wave, elapsed time.Duration) Event {
 	e := Event{Kind: KindWaveReady, Wave: w, Line: fmt.Sprintf("%s: ready after %s", w, elapsed)}
 	if w.Total > 1 {
-		e.Reason, e.Note = "WaveReady", fmt.Sprintf("%s (apply-order %d) is ready: %s, after %s", w, w.Order, objects(w.Objects), elapsed)
+		e.Reason = "WaveReady"
+		e.Note = fmt.Sprintf("%s (apply-order %d) is ready: %s, after %s", w, w.Order, objects(w.Objects), elapsed)
 	}
 	return e
 }
@@ -105,7 +106,8 @@ func Pending(format string, args ...any) Event {
 func Unready(w Wave, statuses []string) Event {
 	e := Event{Kind: KindWaiting, Line: fmt.Sprintf("waiting for %d: %s", len(statuses), phrase.Shortened(statuses))}
 	if w.Total > 0 {
-		e.Wave, e.Line = w, w.String()+": "+e.Line
+		e.Wave = w
+		e.Line = w.String()+": "+e.Line
 	}
 	return e
 }

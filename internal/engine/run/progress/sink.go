@@ -61,7 +61,10 @@ func (s Sink) Emit(ctx context.Context, e Event) {
 	if len(s.subscribers) == 0 {
 		return
 	}
-	e.Component, e.Line, e.Status, e.Note = s.mask(s.component), s.mask(e.Line), s.mask(e.Status), s.mask(e.Note)
+	e.Component = s.mask(s.component)
+	e.Line = s.mask(e.Line)
+	e.Status = s.mask(e.Status)
+	e.Note = s.mask(e.Note)
 	for _, subscriber := range s.subscribers {
 		subscriber(ctx, e)
 	}

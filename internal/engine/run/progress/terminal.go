@@ -47,7 +47,8 @@ func NewTerminal(writeLine func(string) error) *Terminal {
 // its lines begin with.
 func (t *Terminal) subscriber(key componentKey, name func() string) Subscriber {
 	return func(ctx context.Context, e Event) {
-		if e.Status == "" && (e.Kind == KindWaiting || e.Kind == KindPodDeleted || e.Kind == KindPlanning) {
+		continuesWait := e.Kind == KindWaiting || e.Kind == KindPodDeleted || e.Kind == KindPlanning
+		if e.Status == "" && continuesWait {
 			return // The wait continues.
 		}
 		line := ""
@@ -64,7 +65,8 @@ func (t *Terminal) subscriber(key componentKey, name func() string) Subscriber {
 			w.began = time.Now()
 			w.shown = ""
 		}
-		w.line, w.over = line, ctx.Done()
+		w.line = line
+		w.over = ctx.Done()
 		if !w.showing && w.hasNews() {
 			w.showing = true
 			go t.show(w)
@@ -78,7 +80,9 @@ func (t *Terminal) show(w *shownWait) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for w.hasNews() {
-		if pause := max(time.Until(w.began.Add(Silence)), time.Until(w.written.Add(linePause))); pause > 0 {
+		restOfSilence := time.Until(w.began.Add(Silence))
+		restOfLinePause := time.Until(w.written.Add(linePause))
+		if pause := max(restOfSilence, restOfLinePause); pause > 0 {
 			t.unlocked(func() { time.Sleep(pause) })
 			continue
 		}

@@ -157,10 +157,11 @@ func (t *Tracker) NoteExisting(ctx context.Context, owner string, consent bool) 
 // with another address, or that of a deposed instance. Only consent lets a create go on in both cases.
 func (t *Tracker) dispositionOf(owner string) Disposition {
 	consent, found := t.foundByCreate[owner]
+	belongsToOther := t.updated[owner] || (t.deleted[owner] && !consent)
 	switch {
 	case found && t.has(owner):
 		return Replaced
-	case found && (t.updated[owner] || t.deleted[owner] && !consent):
+	case found && belongsToOther:
 		return Managed
 	}
 	return Unclaimed
@@ -168,7 +169,11 @@ func (t *Tracker) dispositionOf(owner string) Disposition {
 
 // IsReplaced reports whether an owner's instance is replaced.
 func (t *Tracker) IsReplaced(ctx context.Context, owner string) bool {
-	return !t.awaitPlans(ctx, owner) && t.replace(owner)
+	allPlanned := t.awaitPlans(ctx, owner)
+	if allPlanned {
+		return false
+	}
+	return t.replace(owner)
 }
 
 // awaitPlans waits for the plans of an owner's instances that were read, because Terraform plans instances in any

@@ -157,8 +157,8 @@ func (s *Access) IgnoredMetadata(obj *unstructured.Unstructured) []string {
 	var pointers []string
 	choose := func(field string, keys map[string]string, patterns []*regexp.Regexp) {
 		for key := range keys {
-			if !object.IsOurKey(key, s.Options.AnnotationPrefix) &&
-				slices.ContainsFunc(patterns, func(p *regexp.Regexp) bool { return p.MatchString(key) }) {
+			matchesKey := func(p *regexp.Regexp) bool { return p.MatchString(key) }
+			if !object.IsOurKey(key, s.Options.AnnotationPrefix) && slices.ContainsFunc(patterns, matchesKey) {
 				pointers = append(pointers, "/metadata/"+field+"/"+jsonvalue.Escape(key))
 			}
 		}

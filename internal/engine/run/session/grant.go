@@ -69,11 +69,13 @@ func (g Grant) commands(namespace string, scopes []Scope) []string {
 	}
 	role := strings.ToLower(kind)
 	create := fmt.Sprintf("%s create %s %s --verb=%s --resource=%s", kubectl, role, name, strings.Join(lifeVerbs, ","), strings.Join(resources, ","))
-	if slices.ContainsFunc(scopes, func(scope Scope) bool { return !g.Served[scope] }) {
+	hasUnservedKind := slices.ContainsFunc(scopes, func(scope Scope) bool { return !g.Served[scope] })
+	if hasUnservedKind {
 		// "kubectl create role" refuses a resource whose CRD the component has yet to install.
 		create = fmt.Sprintf("echo '%s' | %s create -f -", roleManifest(kind, name, scopes), kubectl)
 	}
-	return []string{create, fmt.Sprintf("%[1]s create %[2]sbinding %[3]s --%[2]s=%[3]s --user='%[4]s'", kubectl, role, name, g.User)}
+	bind := fmt.Sprintf("%[1]s create %[2]sbinding %[3]s --%[2]s=%[3]s --user='%[4]s'", kubectl, role, name, g.User)
+	return []string{create, bind}
 }
 
 func roleManifest(kind, name string, scopes []Scope) []byte {

@@ -29,7 +29,8 @@ func (m *Map[K, V]) Delete(key K) { m.entries.Delete(key) }
 // wait for the first one, and all get the same value. Errors are neither remembered nor shared.
 func (m *Map[K, V]) LoadOrMake(key K, build func() (V, error)) (V, error) {
 	done := make(chan struct{})
-	if running, waits := m.building.LoadOrStore(key, done); waits {
+	running, waits := m.building.LoadOrStore(key, done)
+	if waits {
 		<-running.(chan struct{})
 	} else {
 		defer close(done)

@@ -30,7 +30,8 @@ var ErrUnidentified = errors.New("the provider identifies a cluster by its names
 // IsUnusable reports whether an error says that the cluster does not answer, or does not admit the user. The
 // run may still create the cluster, or grant the access.
 func IsUnusable(err error) bool {
-	if _, lacks := errors.AsType[permissionError](err); lacks || errors.Is(err, ErrUnidentified) {
+	_, lacks := errors.AsType[permissionError](err)
+	if lacks || errors.Is(err, ErrUnidentified) {
 		return true
 	}
 	aborted, ok := errors.AsType[*fault.AbortedError](err)
@@ -61,7 +62,8 @@ func RefusalIn(message string) (_ Refusal, ok bool) {
 	if match == nil {
 		return Refusal{}, false
 	}
-	return Refusal{User: match[1], Verb: match[2], Scope: Scope{schema.GroupResource{Resource: match[3], Group: match[4]}, match[5]}}, true
+	scope := Scope{Resource: schema.GroupResource{Resource: match[3], Group: match[4]}, Namespace: match[5]}
+	return Refusal{User: match[1], Verb: match[2], Scope: scope}, true
 }
 
 // GrantAdvice returns the commands that grant the permission whose lack has caused an error. It is empty if the
@@ -82,7 +84,8 @@ func GrantAdvice(err error) string {
 		role = "role"
 		scope = " -n " + refusal.Namespace
 	}
+	roleName := refusal.Verb + "-" + plural
 	return fmt.Sprintf("An administrator can grant the permission with these commands:\n"+
 		"  kubectl%[1]s create %[2]s %[3]s --verb=%[4]s --resource=%[5]s\n"+
-		"  kubectl%[1]s create %[2]sbinding %[3]s --%[2]s=%[3]s --user='%[6]s'", scope, role, refusal.Verb+"-"+plural, refusal.Verb, resource, refusal.User)
+		"  kubectl%[1]s create %[2]sbinding %[3]s --%[2]s=%[3]s --user='%[6]s'", scope, role, roleName, refusal.Verb, resource, refusal.User)
 }

@@ -15,13 +15,16 @@ func Reported(err error) (problems []error) {
 	var ofObjects []*fault.ObjectError
 	for _, problem := range object.Problems(err) {
 		ofObject, ok := errors.AsType[*fault.ObjectError](problem)
-		if _, notReady := errors.AsType[*fault.NotReadyError](problem); !ok || notReady {
+		_, notReady := errors.AsType[*fault.NotReadyError](problem)
+		if !ok || notReady {
 			problems = append(problems, problem)
 			continue
 		}
 		copied := *ofObject
 		copied.Advice = strings.TrimSpace(copied.Advice + "\n\n" + GrantAdvice(problem))
-		if !slices.ContainsFunc(ofObjects, func(earlier *fault.ObjectError) bool { return earlier.Absorb(&copied) }) {
+		absorb := func(earlier *fault.ObjectError) bool { return earlier.Absorb(&copied) }
+		absorbed := slices.ContainsFunc(ofObjects, absorb)
+		if !absorbed {
 			ofObjects = append(ofObjects, &copied)
 			problems = append(problems, &copied)
 		}

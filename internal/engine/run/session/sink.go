@@ -7,7 +7,8 @@ import (
 
 // Sink returns where a component reports its progress. The provider's log and terminal subscribe to it.
 func (s *Access) Sink(id component.Identity) progress.Sink {
-	sink := progress.NewSink(s.Identity(id.Namespace, id.Name).String(), s.Secrets.Clean).WithTerminal(s.Options.Terminal)
+	name := s.Identity(id.Namespace, id.Name).String()
+	sink := progress.NewSink(name, s.Secrets.Clean).WithTerminal(s.Options.Terminal)
 	if s.Options.Progress == nil {
 		return sink
 	}

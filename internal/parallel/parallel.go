@@ -14,7 +14,10 @@ func Map[Item, Result any](ctx context.Context, limit int, items []Item, call fu
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(limit)
 	for i, item := range items {
-		group.Go(func() (err error) { results[i], err = call(ctx, item); return err })
+		group.Go(func() (err error) {
+			results[i], err = call(ctx, item)
+			return err
+		})
 	}
 	return results, group.Wait()
 }

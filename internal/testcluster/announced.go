@@ -65,7 +65,8 @@ func Announced(before, after, objectsBefore, objectsAfter map[string]string) map
 // The objects in except are ignored.
 func (a *Audit) ExpectAnnounced(tb testing.TB, before, after map[string]string, except ...string) {
 	tb.Helper()
-	all, ids := map[string]string{}, map[string]string{}
+	all := map[string]string{}
+	ids := map[string]string{}
 	maps.Copy(all, before)
 	maps.Copy(all, after)
 	for id := range all {
@@ -77,7 +78,8 @@ func (a *Audit) ExpectAnnounced(tb testing.TB, before, after map[string]string, 
 		if !ok {
 			id, ok = ids[w.Resource+" /"+w.Name]
 		}
-		if ok && w.UserAgent == provider && !w.DryRun && w.Code < 300 {
+		carriedOut := !w.DryRun && w.Code < 300
+		if ok && w.UserAgent == provider && carriedOut {
 			writes[id] = append(writes[id], w)
 		}
 		return false
@@ -87,7 +89,8 @@ func (a *Audit) ExpectAnnounced(tb testing.TB, before, after map[string]string, 
 		if announced == "created" && len(before) == 0 {
 			announced = "created first"
 		}
-		if did := effectOf(writes[id]); !slices.Contains(written[announced], did) && !slices.Contains(except, id) {
+		did := effectOf(writes[id])
+		if !slices.Contains(written[announced], did) && !slices.Contains(except, id) {
 			tb.Errorf("%s: the attribute changes was %q and is %q, but the effect of the apply is %q: %v", id, before[id], after[id], did, writes[id])
 		}
 	}

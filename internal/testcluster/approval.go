@@ -23,7 +23,10 @@ func NamedLosses(printed string) Approval {
 	for line := range strings.Lines(decoration.ReplaceAllString(printed, "")) {
 		if strings.HasPrefix(line, "Warning: ") || strings.HasPrefix(line, "Error: ") {
 			loses = lossTitle.MatchString(line)
-		} else if key := dataLine.FindStringSubmatch(line); loses && key != nil && !strings.Contains(line, "holds no data") {
+			continue
+		}
+		key := dataLine.FindStringSubmatch(line)
+		if loses && key != nil && !strings.Contains(line, "holds no data") {
 			a.named[key[1]] = ""
 		}
 	}
@@ -68,7 +71,9 @@ func (a Approval) And(other Approval) Approval {
 // covers reports whether the plan has named a claim or a volume, or the Namespace of the claim. uid is
 // empty for an object that the apply has created.
 func (a Approval) covers(key string, uid types.UID) bool {
-	if planned, ok := a.named[key]; ok && (planned == "" || uid == "" || planned == uid) {
+	planned, announced := a.named[key]
+	mayBeSameObject := planned == "" || uid == "" || planned == uid
+	if announced && mayBeSameObject {
 		return true
 	}
 	parts := strings.Split(key, "/")

@@ -107,7 +107,8 @@ func findAudit(kubeconfig string) (Audit, error) {
 	if err != nil {
 		return a, err
 	}
-	config.APIPath, config.QPS = "/", -1
+	config.APIPath = "/"
+	config.QPS = -1
 	config.NegotiatedSerializer = runtime.NewSimpleNegotiatedSerializer(runtime.SerializerInfo{})
 	a.client, err = rest.UnversionedRESTClientFor(config)
 	return a, err
@@ -120,7 +121,8 @@ func (a *Audit) Writes(tb testing.TB, keep func(Write) bool) []Write {
 	// The API server writes to the log a moment after its response. So a request of our own marks
 	// the end.
 	marker := fmt.Sprintf("audit-%08x", rand.Uint32())
-	a.client.Delete().AbsPath("/api/v1/namespaces/default/configmaps", marker).Do(context.WithoutCancel(tb.Context()))
+	markerRequest := a.client.Delete().AbsPath("/api/v1/namespaces/default/configmaps", marker)
+	markerRequest.Do(context.WithoutCancel(tb.Context()))
 	var kept []Write
 	unread := *a
 	deadline := time.Now().Add(30 * time.Second)
@@ -155,7 +157,8 @@ func (a *Audit) read(marker string) (writes []Write, found bool, err error) {
 		return nil, false, err
 	}
 	lines := bufio.NewReader(file)
-	if before := make([]byte, 1); a.offset > 0 {
+	if a.offset > 0 {
+		before := make([]byte, 1)
 		if _, err := file.ReadAt(before, a.offset-1); err != nil {
 			return nil, false, err
 		}

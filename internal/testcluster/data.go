@@ -132,8 +132,11 @@ func (w *DataWatch) losses(tb testing.TB, approved Approval) []Loss {
 				continue
 			}
 			loss.Named = loss.Named || approved.covers(old.partner, "")
-		} else if old.ephemeral || now.ephemeral || log.isEphemeral(key) || log.blamesOthers(key, slices.Concat(old.owners, now.owners)) {
-			continue
+		} else {
+			ephemeral := old.ephemeral || now.ephemeral || log.isEphemeral(key)
+			if ephemeral || log.blamesOthers(key, slices.Concat(old.owners, now.owners)) {
+				continue
+			}
 		}
 		losses = append(losses, loss)
 	}
@@ -165,7 +168,8 @@ func (w *DataWatch) requests(tb testing.TB) requests {
 	tb.Helper()
 	return w.audit.Writes(tb, func(write Write) bool {
 		foreign := write.Resource == claims.Resource && w.scope.PVCs != nil && !slices.Contains(w.scope.PVCs, write.Name)
-		return !write.DryRun && write.Code < 300 && w.scope.hasNamespace(write.Namespace) && !foreign
+		carriedOut := !write.DryRun && write.Code < 300
+		return carriedOut && w.scope.hasNamespace(write.Namespace) && !foreign
 	})
 }
 
@@ -204,7 +208,9 @@ func (log requests) deletesNew(key string, seen bool) bool {
 		here := write.Resource == claims.Resource && strings.HasPrefix(key, claimKey(write.Namespace, ""))
 		all := write.Verb == "deletecollection" && here
 		deletes := write.Verb == "delete" && write.isOn(key)
-		return created >= 0 && (deletes || all) || !seen && deletes && write.UserAgent == provider
+		deletesCreated := created >= 0 && (deletes || all)
+		providerDeletesUnseen := !seen && deletes && write.UserAgent == provider
+		return deletesCreated || providerDeletesUnseen
 	})
 }
 
@@ -217,7 +223,8 @@ func (log requests) isEphemeral(key string) bool {
 // were the first to delete the claim, its Namespace or its owner, or they alone have written its StatefulSet.
 func (log requests) blamesOthers(key string, owners []string) bool {
 	parts := strings.Split(key, "/")
-	namespace, name := parts[1], parts[2]
+	namespace := parts[1]
+	name := parts[2]
 	var theirSet, ourSet bool
 	for _, write := range log {
 		// The kubelet sends the last request for each pod, whoever has deleted it.
@@ -230,7 +237,8 @@ func (log requests) blamesOthers(key string, owners []string) bool {
 		if write.Verb == "delete" && (dataOwner || write.isOn(key)) {
 			return !ours
 		}
-		theirSet, ourSet = theirSet || set && !ours, ourSet || set && ours
+		theirSet = theirSet || (set && !ours)
+		ourSet = ourSet || (set && ours)
 	}
 	return theirSet && !ourSet
 }

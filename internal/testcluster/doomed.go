@@ -75,8 +75,10 @@ func readerOf(tb testing.TB, kubeconfig string) reader {
 		if err != nil {
 			tb.Fatal(err)
 		}
-		config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
-		client, _ = clients.LoadOrStore(kubeconfig, connection{dynamic.NewForConfigOrDie(config), discovery.NewDiscoveryClientForConfigOrDie(config)})
+		config.QPS = -1
+		config.WarningHandler = rest.NoWarnings{}
+		opened := connection{dynamic.NewForConfigOrDie(config), discovery.NewDiscoveryClientForConfigOrDie(config)}
+		client, _ = clients.LoadOrStore(kubeconfig, opened)
 	}
 	return reader{context.WithoutCancel(tb.Context()), client.(connection)}
 }
@@ -155,8 +157,10 @@ func (r reader) describe(claim *unstructured.Unstructured, doom string) (datum, 
 		if err != nil {
 			return d, err
 		}
-		d.owners, d.stranded = append(d.owners, owner.Name), d.stranded && served == nil
-		d.ephemeral = d.ephemeral || owner.Kind == "Pod" && strings.HasPrefix(claim.GetName(), owner.Name+"-")
+		d.owners = append(d.owners, owner.Name)
+		d.stranded = d.stranded && served == nil
+		namedAfterPod := owner.Kind == "Pod" && strings.HasPrefix(claim.GetName(), owner.Name+"-")
+		d.ephemeral = d.ephemeral || namedAfterPod
 	}
 	return d, nil
 }
@@ -177,7 +181,8 @@ func (r reader) condemned(namespace string) (map[string]bool, error) {
 			return nil, err
 		}
 		policy := set.Spec.PersistentVolumeClaimRetentionPolicy
-		if policy == nil || policy.WhenScaled != appsv1.DeletePersistentVolumeClaimRetentionPolicyType || set.DeletionTimestamp != nil {
+		deletesWhenScaled := policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
+		if !deletesWhenScaled || set.DeletionTimestamp != nil {
 			continue
 		}
 		first := 0
@@ -191,7 +196,11 @@ func (r reader) condemned(namespace string) (map[string]bool, error) {
 		}
 		for _, pod := range running.Items {
 			ordinal, err := strconv.Atoi(strings.TrimPrefix(pod.GetName(), set.Name+"-"))
-			if err != nil || ordinal >= first && ordinal < first+int(*set.Spec.Replicas) {
+			if err != nil {
+				continue
+			}
+			withinReplicas := ordinal >= first && ordinal < first+int(*set.Spec.Replicas)
+			if withinReplicas {
 				continue
 			}
 			for _, template := range set.Spec.VolumeClaimTemplates {

@@ -53,7 +53,10 @@ func isSelected(tb testing.TB) bool {
 	known, _ := tiers.LoadOrStore(topLevel(tb), []Tier(nil))
 	own := known.([]Tier)
 	for name := range strings.SplitSeq(os.Getenv(tierEnv), ",") {
-		if tier := Tier(name); tier == "" || slices.Contains(own, tier) || tier == rest && !slices.Contains(own, Smoke) {
+		tier := Tier(name)
+		selectsAll := tier == ""
+		inRest := tier == rest && !slices.Contains(own, Smoke)
+		if selectsAll || slices.Contains(own, tier) || inRest {
 			return true
 		}
 	}

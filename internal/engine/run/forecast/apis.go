@@ -16,14 +16,19 @@ func (e Effects) APIs(asked []string) map[string]string {
 	for _, effect := range e {
 		for id, manifest := range effect.Objects {
 			if manifest == nil {
+				// The component deletes this object.
 				continue
 			}
+
+			// A CRD lists its versions and its kind. Other objects give nothing here.
 			for _, api := range crd.APIVersions(object.Manifest{Object: manifest}) {
 				apis[api] = effect.Component
 			}
+
 			if id.GroupKind() != object.APIServiceKind {
 				continue
 			}
+			// The name of an APIService is like "v1beta1.metrics.k8s.io".
 			version, group, _ := strings.Cut(id.Name, ".")
 			apis[group+"/"+version] = effect.Component
 			for _, api := range asked {
@@ -46,9 +51,13 @@ func (e Effects) LostAPIs(served []string) map[string]string {
 			lost[api] = effect.Component
 		}
 	}
+
+	// What the new CRDs still serve is not lost.
 	for api := range e.APIs(nil) {
 		delete(lost, api)
 	}
+
+	// If a kind such as "example.com/v1beta1/Widget" stays, so does "example.com/v1beta1".
 	for _, api := range served {
 		if lost[api] == "" {
 			delete(lost, path.Dir(api))

@@ -53,6 +53,7 @@ func (e Effects) Matches(q lookup.Query) (matches []Match) {
 	for _, effect := range e {
 		for id, manifest := range effect.Objects {
 			nameMatches := q.Name == "" || q.Name == id.Name
+			// A lookup without a namespace covers all of them. For a cluster-scoped object, the namespace is ignored.
 			namespaceMatches := q.Namespace == "" || id.Namespace == "" || q.Namespace == id.Namespace
 			if id.GroupKind() == asked.GroupKind() && nameMatches && namespaceMatches {
 				matches = append(matches, Match{ID: id, Component: effect.Component, Manifest: manifest})
@@ -62,16 +63,21 @@ func (e Effects) Matches(q lookup.Query) (matches []Match) {
 	return matches
 }
 
-// Answer returns what a lookup will find after the other components are applied, given what it finds today. New
-// objects lack the fields that the cluster fills in, such as the clusterIP of a Service.
+// Answer returns what a lookup will find after the other components are applied. present is what it finds today: an
+// object, a list with "items", or nil. New objects lack the fields that the cluster fills in, such as the clusterIP of
+// a Service.
 func (e Effects) Answer(q lookup.Query, present map[string]any) map[string]any {
 	matches := e.Matches(q)
 	if q.Name != "" || len(matches) == 0 {
+		// The lookup asks for one object, or for a list that nobody changes. An object can have several changes,
+		// as when one component deletes it and another writes it.
 		for _, match := range matches {
-			present = match.after(present)
+			present = match.applyTo(present)
 		}
 		return present
 	}
+
+	// The lookup asks for a list. Apply each change to the item with its name, or add an item.
 	byName := map[string]map[string]any{}
 	listed, _ := present["items"].([]any)
 	for _, item := range listed {
@@ -81,8 +87,10 @@ func (e Effects) Answer(q lookup.Query, present map[string]any) map[string]any {
 	}
 	for _, match := range matches {
 		name := match.ID.Namespace + "/" + match.ID.Name
-		byName[name] = match.after(byName[name])
+		byName[name] = match.applyTo(byName[name])
 	}
+
+	// A deleted object is nil now, and leaves the list.
 	items := []any{}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		if byName[name] != nil {
@@ -92,17 +100,20 @@ func (e Effects) Answer(q lookup.Query, present map[string]any) map[string]any {
 	return map[string]any{"apiVersion": q.APIVersion, "kind": q.Kind + "List", "items": items}
 }
 
-// after returns an object after its change. live is nil if it does not exist.
-func (m Match) after(live map[string]any) map[string]any {
+// applyTo returns an object after its change; nil if it is deleted. live is nil if the object does not exist yet.
+func (m Match) applyTo(live map[string]any) map[string]any {
 	if m.Manifest == nil {
 		return nil
 	}
+
 	// The live object keeps what the cluster has filled in.
 	next := jsonvalue.Merge(live, m.Manifest.Object)
 	// A merge would keep a key that the user has removed from a ConfigMap or Secret.
 	if data, has := m.Manifest.Object["data"]; has {
 		next["data"] = data
 	}
+
+	// The manifest may lack the namespace. Set it in a copy, because next shares maps with live and the manifest.
 	placed := unstructured.Unstructured{Object: runtime.DeepCopyJSON(next)}
 	placed.SetNamespace(m.ID.Namespace)
 	return placed.Object

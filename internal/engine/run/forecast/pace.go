@@ -20,35 +20,41 @@ const (
 // nor whether it repeats a plan during an apply. The zero value is ready, and safe for concurrent use.
 type Pace struct {
 	applying atomic.Bool
-	// waited means that no apply has followed a plan in time, so this process makes the plan that the user approves.
-	waited atomic.Bool
+	// waitedInVain means that no apply has followed a plan in time. So this process makes the plan that the user
+	// approves.
+	waitedInVain atomic.Bool
 
 	mu sync.Mutex
-	// busy counts the running plans, except those that wait for the others. events counts its changes.
-	busy, events int
+	// busy counts the running plans, except those that wait for the others. busyChanges counts how often it has changed.
+	busy, busyChanges int
 	// idle is closed once no plan has run for the time of debounce; nil if no plan waits for that.
 	idle chan struct{}
 }
 
 // BeginPlan notes that Terraform has asked for a plan. Call end when it gets the answer.
 func (p *Pace) BeginPlan() (end func()) {
-	p.count(1)
-	return func() { p.count(-1) }
+	p.addBusy(1)
+	return func() { p.addBusy(-1) }
 }
 
-func (p *Pace) count(plans int) {
+// addBusy changes the number of running plans. If none is left, it wakes the plans in [Pace.WaitIdle] after the time of
+// debounce.
+func (p *Pace) addBusy(plans int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.busy += plans
-	p.events++
+	p.busyChanges++
 	if p.busy > 0 || p.idle == nil {
+		// A plan still runs, or none waits.
 		return
 	}
-	seen := p.events
+
+	seen := p.busyChanges
 	time.AfterFunc(debounce, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		if p.events == seen && p.idle != nil {
+		// A plan that has begun meanwhile cancels this timer's work. And BeginApply may already have woken the plans.
+		if p.busyChanges == seen && p.idle != nil {
 			close(p.idle)
 			p.idle = nil
 		}
@@ -69,8 +75,10 @@ func (p *Pace) WaitIdle(ctx context.Context) {
 	}
 	idle := p.idle
 	p.mu.Unlock()
-	p.count(-1)
-	defer p.count(1)
+
+	// A waiting plan does not count as busy, or the run would never be idle.
+	p.addBusy(-1)
+	defer p.addBusy(1)
 	select {
 	case <-idle:
 	case <-time.After(idleTimeout):
@@ -83,6 +91,7 @@ func (p *Pace) BeginApply() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.applying.Store(true)
+	// Wake the plans in WaitIdle.
 	if p.idle != nil {
 		close(p.idle)
 		p.idle = nil
@@ -96,8 +105,9 @@ func (p *Pace) IsApplying() bool { return p.applying.Load() }
 // the one that Terraform repeats: only the latter is followed at once by the apply of its component. Once a wait has
 // been in vain, later plans of the process do not wait.
 func (p *Pace) AppliesWithin(ctx context.Context, grace time.Duration) bool {
-	defer time.AfterFunc(grace, func() { p.waited.Store(true) }).Stop()
-	for !p.IsApplying() && !p.waited.Load() && ctx.Err() == nil {
+	// The timer ends the loop below, also for the other plans that wait in it.
+	defer time.AfterFunc(grace, func() { p.waitedInVain.Store(true) }).Stop()
+	for !p.IsApplying() && !p.waitedInVain.Load() && ctx.Err() == nil {
 		time.Sleep(debounce / 10)
 	}
 	return p.IsApplying()

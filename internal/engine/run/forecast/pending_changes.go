@@ -59,7 +59,7 @@ func (p *PendingChanges) Announce(component string, a Announcement) []Watcher {
 		p.announced = map[string]Announcement{}
 	}
 	p.announced[component] = a
-	return besides(component, p.watchers)
+	return valuesExcept(component, p.watchers)
 }
 
 // DestroyOf returns the name under which the destroy of a component is announced. A user may remove one component,
@@ -80,7 +80,7 @@ func (p *PendingChanges) Withdraw(component string) {
 func (p *PendingChanges) Others(component string) []Announcement {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return besides(component, p.announced)
+	return valuesExcept(component, p.announced)
 }
 
 // Watch is like [PendingChanges.Others], and also registers a watcher for the announcements that come later.
@@ -92,10 +92,11 @@ func (p *PendingChanges) Watch(component string, w Watcher) []Announcement {
 		p.watchers = map[string]Watcher{}
 	}
 	p.watchers[component] = w
-	return besides(component, p.announced)
+	return valuesExcept(component, p.announced)
 }
 
-func besides[T any](component string, all map[string]T) (others []T) {
+// valuesExcept returns the values of all other components, in the order of their names.
+func valuesExcept[T any](component string, all map[string]T) (others []T) {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		if name != component {
 			others = append(others, all[name])

@@ -9,9 +9,8 @@ import (
 	"time"
 )
 
-// Journal lets the processes of a run tell each other about objects that move between components.
-// Terraform starts one process for
-// each configuration of the provider, such as an alias.
+// Journal lets the processes of a run tell each other about objects that move between components. Terraform starts
+// one process for each configuration of the provider, such as an alias. A nil Journal tells and learns nothing.
 //
 // Each process writes to a file of its own and reads the files of the others. It always writes
 // before it reads. So if two processes do this at the same time, at least one sees what the other
@@ -21,8 +20,8 @@ type Journal struct {
 	// run is the prefix of the file names of this run.
 	run string
 	own *os.File
-	// read is how much of each other file has been read.
-	read map[string]int64
+	// offsets says how many bytes of each file have been read, by its name.
+	offsets map[string]int64
 }
 
 // Journal creates the file of this process. It returns nil if that is impossible.
@@ -48,7 +47,7 @@ func OpenJournal(dir, run string) *Journal {
 	if err != nil {
 		return nil
 	}
-	return &Journal{dir: dir, run: run, own: own, read: map[string]int64{filepath.Base(own.Name()): neverRead}}
+	return &Journal{dir: dir, run: run, own: own, offsets: map[string]int64{filepath.Base(own.Name()): neverRead}}
 }
 
 // neverRead is the offset of the file of this process, whose lines are no news.
@@ -70,33 +69,40 @@ func (j *Journal) News() []Move {
 	if j == nil {
 		return nil
 	}
+
 	files, _ := os.ReadDir(j.dir)
 	var moves []Move
 	for _, file := range files {
-		from := j.read[file.Name()]
+		offset := j.offsets[file.Name()]
 		isOfThisRun := strings.HasPrefix(file.Name(), j.run+"-")
-		if from != neverRead && isOfThisRun {
-			moves = append(moves, j.newsIn(file.Name(), from)...)
+		if offset != neverRead && isOfThisRun {
+			moves = append(moves, j.readFrom(file.Name(), offset)...)
 		}
 	}
 	return moves
 }
 
-// newsIn returns the complete lines of a file from an offset on.
-func (j *Journal) newsIn(name string, from int64) []Move {
+// readFrom returns the moves in the complete lines of a file from an offset on, and advances the file's offset.
+// Errors are ignored, because a run is safe without the journal.
+func (j *Journal) readFrom(name string, offset int64) []Move {
 	file, err := os.Open(filepath.Join(j.dir, name))
 	if err != nil {
+		// The other process may have deleted its file since the folder was listed.
 		return nil
 	}
 	defer func() { _ = file.Close() }()
+
 	info, err := file.Stat()
-	if err != nil || info.Size() <= from {
+	if err != nil || info.Size() <= offset {
 		return nil
 	}
-	text := make([]byte, info.Size()-from)
-	n, _ := file.ReadAt(text, from)
+
+	text := make([]byte, info.Size()-offset)
+	n, _ := file.ReadAt(text, offset)
+	// The other process may be in the middle of a line. Leave that for the next call.
 	text = text[:bytes.LastIndexByte(text[:n], '\n')+1]
-	j.read[name] = from + int64(len(text))
+	j.offsets[name] = offset + int64(len(text))
+
 	var moves []Move
 	for line := range bytes.Lines(text) {
 		var found Move
@@ -117,7 +123,9 @@ func (j *Journal) End() {
 
 // Move is a line of a journal.
 type Move struct {
-	What    string `json:"what"`
+	// What is the event, such as "gets" or "loses". Package moves defines them.
+	What string `json:"what"`
+	// Cluster and ID identify the object. Owner is the owner ID of the component.
 	Cluster string `json:"cluster"`
 	ID      string `json:"id"`
 	Owner   string `json:"owner"`

@@ -15,14 +15,14 @@ type process struct {
 	started int64
 }
 
-// parent returns the number and the description of Terraform's process, which starts all its providers.
+// parent returns the process ID and the description of Terraform's process, which starts all its providers.
 var parent = sync.OnceValues(func() (int, process) {
 	id := os.Getppid()
 	return id, readProcess(id)
 })
 
 // thisRun identifies the process of Terraform. The start time distinguishes it from an earlier process with
-// the same number.
+// the same ID.
 func thisRun() string {
 	id, terraform := parent()
 	return fmt.Sprintf("%d-%d", id, terraform.started)

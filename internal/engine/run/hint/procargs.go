@@ -15,8 +15,11 @@ func decodeProcargs(block []byte) []string {
 	if len(block) < countSize {
 		return nil
 	}
+
+	// Skip the path of the program, and the zeros that pad it.
 	_, rest, _ := bytes.Cut(block[countSize:], []byte{0})
 	rest = bytes.TrimLeft(rest, "\x00")
+
 	var arguments []string
 	for range binary.LittleEndian.Uint32(block) {
 		argument, after, complete := bytes.Cut(rest, []byte{0})

@@ -12,28 +12,31 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 )
 
-// Tracker knows which objects the components of a run gain and lose. All sessions of a run share
-// one. A nil Tracker knows nothing.
+// Tracker knows which objects the components of a run gain and lose. A component gains each object that it will own
+// after its apply, and loses each one that it will delete. An object that one loses and another gains moves between
+// them, and must not be deleted. Components are named by their owner IDs.
+//
+// All sessions of a process share one Tracker. A nil Tracker knows nothing. It is nil in terraform destroy.
 type Tracker struct {
 	mu sync.Mutex
-	// gains are the components that will have an object, by their owner id.
+	// gains are the components that will have an object.
 	gains map[Object]map[string]bool
 	// shares are those gains in which a component only uses the CRD of another one.
 	shares map[gain]bool
-	// releases are the components that give up a CRD.
+	// releases are the components that orphan a CRD.
 	releases map[Object]string
 	// losses are the components that will delete an object.
 	losses map[Object]Loss
-	// creators are the components that will create an object, by their owner id.
+	// creators has the first component that has planned to create an object.
 	creators map[Object]string
-	// foreign are those gains that other processes have told.
-	foreign map[Object]string
-	// passes tells the gains of this pass from those of an earlier one.
+	// foreignGainers has, for an object, the last gainer that another process has written to the journal.
+	foreignGainers map[Object]string
+	// passes recognizes the gains from the plan that Terraform makes before a destroy, and never applies.
 	passes passes
-	// planning are the owner ids of the components that have been read but not planned yet. changed
+	// planning are the owner IDs of the components that have been read but not planned yet. planEnded
 	// is closed when one of them has been planned.
-	planning map[string]bool
-	changed  chan struct{}
+	planning  map[string]bool
+	planEnded chan struct{}
 	// Journal exchanges moves with the other processes of the run; nil if there is none.
 	Journal *hint.Journal
 }
@@ -41,19 +44,19 @@ type Tracker struct {
 // New returns a Tracker for a run.
 func New() *Tracker {
 	return &Tracker{
-		gains:    map[Object]map[string]bool{},
-		losses:   map[Object]Loss{},
-		creators: map[Object]string{},
-		shares:   map[gain]bool{},
-		releases: map[Object]string{},
-		passes:   newPasses(),
-		foreign:  map[Object]string{},
-		planning: map[string]bool{},
-		changed:  make(chan struct{}),
+		gains:          map[Object]map[string]bool{},
+		losses:         map[Object]Loss{},
+		creators:       map[Object]string{},
+		shares:         map[gain]bool{},
+		releases:       map[Object]string{},
+		passes:         newPasses(),
+		foreignGainers: map[Object]string{},
+		planning:       map[string]bool{},
+		planEnded:      make(chan struct{}),
 	}
 }
 
-// BeginPlan notes that a component will be planned.
+// BeginPlan notes that a component will be planned, so that [Tracker.AwaitPlans] waits for it.
 func (m *Tracker) BeginPlan(owner string) {
 	if m == nil {
 		return
@@ -71,8 +74,9 @@ func (m *Tracker) EndPlan(owner string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	delete(m.planning, owner)
-	close(m.changed)
-	m.changed = make(chan struct{})
+	// Wake all callers of AwaitPlans.
+	close(m.planEnded)
+	m.planEnded = make(chan struct{})
 }
 
 // AwaitPlans waits briefly until all known components have been planned.
@@ -82,16 +86,17 @@ func (m *Tracker) AwaitPlans(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, awaitLimit)
 	defer cancel()
+
 	for {
 		m.mu.Lock()
 		remaining := len(m.planning)
-		changed := m.changed
+		planEnded := m.planEnded
 		m.mu.Unlock()
 		if remaining == 0 {
 			return
 		}
 		select {
-		case <-changed:
+		case <-planEnded:
 		case <-ctx.Done():
 			return
 		}
@@ -109,31 +114,39 @@ func (m *Tracker) Gain(at Object, owner string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.passes.ownGains[gain{at, owner}] = true
+
+	// The other processes need to hear of a gain only once. But a gain replaces an earlier share.
 	alreadyNoted := m.gains[at][owner] && !m.shares[gain{at, owner}]
 	if !alreadyNoted {
 		m.addGain(at, owner, false)
-		m.tell(noteGets, at, Loss{Owner: owner})
+		m.writeJournal(noteGets, at, Loss{Owner: owner})
 	}
 }
 
 // Lose notes that a component will delete an object, and returns the component that will have it;
 // empty if there is none. The deletion of a component must not touch such an object.
-func (m *Tracker) Lose(at Object, by Loss) (getter string) {
+func (m *Tracker) Lose(at Object, by Loss) (gainer string) {
 	if m == nil {
 		return ""
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.tell(noteLoses, at, by)
-	m.learn()
+
+	// Write before reading. If another process plans the gain at this moment, at least one of both sees the other.
+	m.writeJournal(noteLoses, at, by)
+	m.readJournal()
+
 	m.passes.destroyed[by.Owner] = by.Destroyed
-	getter = m.gainerOf(at, by.Owner)
-	if getter == "" || !by.Destroyed {
+	gainer = m.gainerOf(at, by.Owner)
+	if gainer == "" || !by.Destroyed {
+		// Nobody wants the object so far, or an update prunes it, which cannot leave it to the gainer any more.
+		// A later plan that adopts the object finds this loss, and fails.
 		m.losses[at] = by
 	} else {
-		m.tell(noteKeeps, at, by)
+		// The destroy orphans the object for its gainer, so tell the other processes that it is not lost after all.
+		m.writeJournal(noteKeeps, at, by)
 	}
-	return getter
+	return gainer
 }
 
 // Gainer returns the component, other than the given one, that will have an object; empty if there
@@ -147,11 +160,13 @@ func (m *Tracker) Gainer(at Object, besides string) string {
 	return m.gainerOf(at, besides)
 }
 
-// gainerOf prefers a component that takes the object over to one that only shares it.
+// gainerOf is [Tracker.Gainer] for a caller that holds the lock. It prefers a component that takes the object over
+// to one that only shares it. The owners are sorted, so that each plan gets the same answer.
 func (m *Tracker) gainerOf(at Object, besides string) (sharer string) {
 	for _, owner := range slices.Sorted(maps.Keys(m.gains[at])) {
 		switch {
 		case owner == besides, m.passes.isObsolete(gain{at, owner}, besides):
+			// Neither the component's own gain counts, nor one from the plan that precedes terraform destroy.
 		case !m.shares[gain{at, owner}]:
 			return owner
 		default:
@@ -168,8 +183,8 @@ func (m *Tracker) ForeignGainer(at Object) string {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.learn()
-	return m.foreign[at]
+	m.readJournal()
+	return m.foreignGainers[at]
 }
 
 // Create notes that a component will create an object. It returns the component that was the first
@@ -186,14 +201,14 @@ func (m *Tracker) Create(at Object, owner string) (first string) {
 	return m.creators[at]
 }
 
-// Loser returns the component that will delete an object.
+// Loser returns the component that will delete an object, and whether there is one. It may be of another process.
 func (m *Tracker) Loser(at Object) (Loss, bool) {
 	if m == nil {
 		return Loss{}, false
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.learn()
+	m.readJournal()
 	by, found := m.losses[at]
 	return by, found
 }
@@ -210,13 +225,13 @@ type Object struct {
 	id      object.ID
 }
 
-// ObjectOf returns the object with an id in the cluster of an owner.
+// ObjectOf returns the object with an ID in the cluster of an owner.
 func ObjectOf(owner component.Owner, id object.ID) Object {
 	cluster, _, _, _ := component.LiveOwner{ID: owner.ID}.ParseID()
 	return Object{cluster, id}
 }
 
-// ComponentOf returns "namespace/name" of the component with an owner id.
+// ComponentOf returns "namespace/name" of the component with an owner ID.
 func ComponentOf(owner string) string {
 	_, namespace, name, _ := component.LiveOwner{ID: owner}.ParseID()
 	return namespace + "/" + name
@@ -228,12 +243,18 @@ const (
 	noteShares = "shares"
 	noteLoses  = "loses"
 	noteKeeps  = "keeps" // takes back that an object is lost
-	noteReads  = "reads" // concerns a component, and no object
+	noteReads  = "reads" // a component is refreshed; the line has no object
 )
 
-// tell writes to the journal.
-func (m *Tracker) tell(what string, at Object, by Loss) {
-	m.Journal.Write(hint.Move{What: what, Cluster: at.cluster, ID: at.id.String(), Owner: by.Owner, Destroyed: by.Destroyed})
+// writeJournal tells the other processes what a component does with an object. by names the component, also for a gain.
+func (m *Tracker) writeJournal(what string, at Object, by Loss) {
+	m.Journal.Write(hint.Move{
+		What:      what,
+		Cluster:   at.cluster,
+		ID:        at.id.String(),
+		Owner:     by.Owner,
+		Destroyed: by.Destroyed,
+	})
 }
 
 // Update reads what the other processes have found out since the last time.
@@ -243,16 +264,17 @@ func (m *Tracker) Update() {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.learn()
+	m.readJournal()
 }
 
-// learn adds what the other processes have written.
-func (m *Tracker) learn() {
+// readJournal adds what the other processes have written since the last call. The caller holds the lock.
+func (m *Tracker) readJournal() {
 	for _, news := range m.Journal.News() {
 		if news.What == noteReads {
-			m.passes.readElsewhere[news.Owner] = true
+			m.passes.refreshedElsewhere[news.Owner] = true
 			continue
 		}
+
 		id, err := object.ParseID(news.ID)
 		if err != nil {
 			continue
@@ -261,15 +283,17 @@ func (m *Tracker) learn() {
 		switch news.What {
 		case noteGets, noteShares:
 			m.addGain(at, news.Owner, news.What == noteShares)
-			m.foreign[at] = news.Owner
+			m.foreignGainers[at] = news.Owner
 		case noteLoses:
 			m.losses[at] = Loss{Owner: news.Owner, Destroyed: news.Destroyed}
 		case noteKeeps:
+			// The destroy that has announced the loss has found a gainer, and orphans the object.
 			delete(m.losses, at)
 		}
 	}
 }
 
+// addGain stores a gain. shares means that the component only uses a CRD, and does not take it from its owner.
 func (m *Tracker) addGain(at Object, owner string, shares bool) {
 	if m.gains[at] == nil {
 		m.gains[at] = map[string]bool{}
@@ -278,7 +302,8 @@ func (m *Tracker) addGain(at Object, owner string, shares bool) {
 	m.shares[gain{at, owner}] = shares
 }
 
-// StopSharing ends the exchange. Call it when this process applies: the others have planned before.
+// StopSharing ends the exchange with the other processes, and deletes the journal's file of this one. Call it when
+// this process applies: the others have planned before.
 func (m *Tracker) StopSharing() {
 	if m == nil {
 		return

@@ -1,12 +1,13 @@
 package moves
 
-// gain is an object with the owner id of a component that will have it.
+// gain is an object with the owner ID of a component that will have it.
 type gain struct {
 	at    Object
 	owner string
 }
 
-// Share is [Tracker.Gain] for a CRD that a component may not take from another owner. The CRD stays for it all the same.
+// Share is [Tracker.Gain] for a new CRD whose adoption policy does not let the component take it from another owner.
+// The component will still use the CRD, so that owner must not delete it.
 func (m *Tracker) Share(at Object, owner string) {
 	if m == nil {
 		return
@@ -14,13 +15,15 @@ func (m *Tracker) Share(at Object, owner string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.passes.ownGains[gain{at, owner}] = true
+
+	// The other processes need to hear of it only once.
 	if !m.shares[gain{at, owner}] {
 		m.addGain(at, owner, true)
-		m.tell(noteShares, at, Loss{Owner: owner})
+		m.writeJournal(noteShares, at, Loss{Owner: owner})
 	}
 }
 
-// Release notes that a CRD leaves its owner.
+// Release notes that a component orphans a CRD, so that the CRD stays in the cluster without an owner.
 func (m *Tracker) Release(at Object, owner string) {
 	if m == nil {
 		return
@@ -38,7 +41,8 @@ func (m *Tracker) Ownerless(at Object) (former, sharer string, ok bool) {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.learn()
+
+	m.readJournal()
 	former = m.releases[at]
 	sharer = m.gainerOf(at, former)
 	return former, sharer, former != "" && m.shares[gain{at, sharer}]

@@ -46,7 +46,7 @@ type Event struct {
 
 // Wave is the position of a wave in an apply, or of a hook in its event.
 type Wave struct {
-	// Event is empty for a wave.
+	// Event is the hook's event, such as "pre-install"; empty for a wave.
 	Event string
 	// Number counts from 1 to Total. Order is the apply-order.
 	Number, Total, Order int
@@ -61,7 +61,7 @@ func (w Wave) String() string {
 	return fmt.Sprintf("wave %d of %d", w.Number, w.Total)
 }
 
-func objects(n int) string { return phrase.Counted(n, "object", "objects") }
+func countObjects(n int) string { return phrase.Counted(n, "object", "objects") }
 
 // Entered reports a new phase of the component.
 func Entered(reason, note string) Event { return Event{Kind: KindPhase, Reason: reason, Note: note} }
@@ -73,7 +73,7 @@ func Blocked(reason, note string) Event {
 
 // WaveStarted reports the start of a wave. actions counts what happens to its objects.
 func WaveStarted(w Wave, actions string) Event {
-	return Event{Kind: KindWaveStarted, Wave: w, Line: fmt.Sprintf("%s: %s: %s", w, objects(w.Objects), actions)}
+	return Event{Kind: KindWaveStarted, Wave: w, Line: fmt.Sprintf("%s: %s: %s", w, countObjects(w.Objects), actions)}
 }
 
 // WaveReady reports the end of a wave. The only wave of an apply gets no Kubernetes event.
@@ -81,7 +81,8 @@ func WaveReady(w Wave, elapsed time.Duration) Event {
 	e := Event{Kind: KindWaveReady, Wave: w, Line: fmt.Sprintf("%s: ready after %s", w, elapsed)}
 	if w.Total > 1 {
 		e.Reason = "WaveReady"
-		e.Note = fmt.Sprintf("%s (apply-order %d) is ready: %s, after %s", w, w.Order, objects(w.Objects), elapsed)
+		e.Note = fmt.Sprintf("%s (apply-order %d) is ready: %s, after %s",
+			w, w.Order, countObjects(w.Objects), elapsed)
 	}
 	return e
 }
@@ -102,12 +103,12 @@ func Pending(format string, args ...any) Event {
 	return Event{Kind: KindWaiting, Status: fmt.Sprintf(format, args...)}
 }
 
-// Unready reports the objects that are not ready yet to a log, each with its status.
+// Unready reports the objects that are not ready yet to a log, each with its status. w is zero outside of waves.
 func Unready(w Wave, statuses []string) Event {
 	e := Event{Kind: KindWaiting, Line: fmt.Sprintf("waiting for %d: %s", len(statuses), phrase.Shortened(statuses))}
 	if w.Total > 0 {
 		e.Wave = w
-		e.Line = w.String()+": "+e.Line
+		e.Line = w.String() + ": " + e.Line
 	}
 	return e
 }
@@ -130,7 +131,13 @@ func Deleting(deleted, orphaned []string) Event {
 // PodDeleted reports the deletion of a pod that has blocked the update of a StatefulSet.
 func PodDeleted(pod, set string) Event {
 	note := fmt.Sprintf("%s was not ready and belonged to a superseded revision, so it blocked the update of %s", pod, set)
-	return Event{Kind: KindPodDeleted, Line: "deleted a stuck pod: " + note, Reason: "StuckPodDeleted", Note: note, Warning: true}
+	return Event{
+		Kind:    KindPodDeleted,
+		Line:    "deleted a stuck pod: " + note,
+		Reason:  "StuckPodDeleted",
+		Note:    note,
+		Warning: true,
+	}
 }
 
 // RollingBack reports the start of a rollback.
@@ -142,14 +149,20 @@ func RollingBack(cause error, elapsed time.Duration) Event {
 func Finished(status string, revision int64, size int, elapsed time.Duration) Event {
 	return Event{
 		Kind:   KindFinished,
-		Line:   fmt.Sprintf("%s, revision %d, %s, %s", status, revision, objects(size), elapsed),
+		Line:   fmt.Sprintf("%s, revision %d, %s, %s", status, revision, countObjects(size), elapsed),
 		Reason: status,
-		Note:   fmt.Sprintf("%s, finished after %s", objects(size), elapsed),
+		Note:   fmt.Sprintf("%s, finished after %s", countObjects(size), elapsed),
 	}
 }
 
 // Failed reports the failure of an apply.
 func Failed(reason string, cause error, elapsed time.Duration) Event {
 	headline := fault.Headline(cause)
-	return Event{Kind: KindFailed, Line: fmt.Sprintf("%s after %s: %s", reason, elapsed, headline), Reason: reason, Note: headline, Warning: true}
+	return Event{
+		Kind:    KindFailed,
+		Line:    fmt.Sprintf("%s after %s: %s", reason, elapsed, headline),
+		Reason:  reason,
+		Note:    headline,
+		Warning: true,
+	}
 }

@@ -39,6 +39,7 @@ func NewSink(component string, mask func(string) string) Sink {
 
 // With returns a sink with one more subscriber.
 func (s Sink) With(subscriber Subscriber) Sink {
+	// Clip makes append copy the list, so that two sinks which derive from s do not share it.
 	s.subscribers = append(slices.Clip(s.subscribers), subscriber)
 	return s
 }
@@ -50,6 +51,7 @@ func (s Sink) WithTerminal(terminal *Terminal) Sink {
 	}
 	name := "component " + s.component
 	s.hasTerminal = true
+	// The name is masked for each line, because further secrets can become known during the run.
 	return s.With(terminal.subscriber(componentKey(s.component), func() string { return s.mask(name) }))
 }
 
@@ -59,12 +61,15 @@ func (s Sink) HasTerminal() bool { return s.hasTerminal }
 // Emit masks an event and passes it to all subscribers.
 func (s Sink) Emit(ctx context.Context, e Event) {
 	if len(s.subscribers) == 0 {
+		// The zero Sink has no function for masking.
 		return
 	}
+
 	e.Component = s.mask(s.component)
 	e.Line = s.mask(e.Line)
 	e.Status = s.mask(e.Status)
 	e.Note = s.mask(e.Note)
+
 	for _, subscriber := range s.subscribers {
 		subscriber(ctx, e)
 	}

@@ -47,27 +47,33 @@ func NewTerminal(writeLine func(string) error) *Terminal {
 // its lines begin with.
 func (t *Terminal) subscriber(key componentKey, name func() string) Subscriber {
 	return func(ctx context.Context, e Event) {
+		// Events of these kinds can occur in the middle of a wait, and leave it as it is. Any other event without a
+		// status, such as the start of a wave, ends the wait by clearing its line.
 		continuesWait := e.Kind == KindWaiting || e.Kind == KindPodDeleted || e.Kind == KindPlanning
 		if e.Status == "" && continuesWait {
-			return // The wait continues.
+			return
 		}
 		line := ""
 		if e.Status != "" {
 			line = oneLine(name() + ": " + e.Status)
 		}
+
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		if t.waits[key] == nil {
 			t.waits[key] = &shownWait{}
 		}
 		w := t.waits[key]
-		if !w.lasts() {
+		if !w.isOngoing() {
+			// The former wait is over, so the silence begins again.
 			w.began = time.Now()
 			w.shown = ""
 		}
 		w.line = line
 		w.over = ctx.Done()
-		if !w.showing && w.hasNews() {
+
+		// Each component has at most one goroutine, which also picks up newer lines.
+		if !w.showing && w.hasUnshownLine() {
 			w.showing = true
 			go t.show(w)
 		}
@@ -79,16 +85,18 @@ func (t *Terminal) subscriber(key componentKey, name func() string) Subscriber {
 func (t *Terminal) show(w *shownWait) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for w.hasNews() {
+	for w.hasUnshownLine() {
 		restOfSilence := time.Until(w.began.Add(Silence))
 		restOfLinePause := time.Until(w.written.Add(linePause))
 		if pause := max(restOfSilence, restOfLinePause); pause > 0 {
-			t.unlocked(func() { time.Sleep(pause) })
+			// The wait may end or change meanwhile, so check it again afterwards.
+			t.runUnlocked(func() { time.Sleep(pause) })
 			continue
 		}
+
 		line := w.line
 		failed := false
-		t.unlocked(func() { failed = t.writeLine(line) != nil })
+		t.runUnlocked(func() { failed = t.writeLine(line) != nil })
 		w.written = time.Now()
 		if !failed {
 			w.shown = line
@@ -97,15 +105,17 @@ func (t *Terminal) show(w *shownWait) {
 	w.showing = false
 }
 
-func (t *Terminal) unlocked(slow func()) {
+// runUnlocked releases the caller's lock during a slow call, so that events never wait for it.
+func (t *Terminal) runUnlocked(slow func()) {
 	t.mu.Unlock()
 	defer t.mu.Lock()
 	slow()
 }
 
-func (w *shownWait) hasNews() bool { return w.lasts() && w.line != w.shown }
+func (w *shownWait) hasUnshownLine() bool { return w.isOngoing() && w.line != w.shown }
 
-func (w *shownWait) lasts() bool {
+// isOngoing reports whether the component still waits. A wait ends with its context, or with an event without a status.
+func (w *shownWait) isOngoing() bool {
 	select {
 	case <-w.over:
 		return false

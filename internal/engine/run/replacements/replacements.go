@@ -34,7 +34,7 @@ const (
 )
 
 // grace is how long the plan of a create waits for the plan of the instance that has its component or one of its
-// objects. After that, it assumes that the instance is tainted. If the instance stays, the plan fails ([Tracker.Planned]).
+// objects. After that, it assumes that the instance is tainted. If that plan comes later, it fails ([Tracker.Planned]).
 const grace = time.Second
 
 // Tracker finds tainted instances, which are replaced in this run. Terraform reads a tainted
@@ -43,33 +43,35 @@ const grace = time.Second
 // Terraform reads a resource that is no longer in the configuration once more after it has planned
 // the deletion. At apply, Terraform reads nothing, and replaced instances are already deleted.
 type Tracker struct {
+	// created means that Terraform has requested a create from this process.
 	created atomic.Bool
 	// unapplied has the IDs of the components for which a change was planned, but not applied.
 	unapplied sync.Map
 	// creates has the IDs of the components for which a create was planned.
 	creates sync.Map
 
-	mu     sync.Mutex
-	owners map[string]string // by instance
-	// stays contains the instances with a planned update or deletion.
-	stays map[string]bool
+	mu sync.Mutex
+	// unplanned has the owner of each instance that was read, but has no plan yet, by the ID of the instance.
+	unplanned map[string]string
+	// planned contains the instances with a planned update or deletion.
+	planned map[string]bool
 	// updated and deleted contain the owners of these instances.
 	updated, deleted map[string]bool
-	// foundByCreate contains the owners whose component a create expects to get. The value says whether the
-	// configuration allows it to take over a component that is deleted in the same run.
+	// foundByCreate contains the owners whose component a create expects to get. The value says whether that create
+	// has adoption_policy = "Always", which lets it take over a component that is deleted in the same run.
 	foundByCreate map[string]bool
-	decided       chan struct{} // closed at the next decision about an instance
+	nextPlan      chan struct{} // closed when the next update or deletion is planned
 }
 
 // NewTracker returns the tracker of one run.
 func NewTracker() *Tracker {
 	return &Tracker{
-		owners:        map[string]string{},
-		stays:         map[string]bool{},
+		unplanned:     map[string]string{},
+		planned:       map[string]bool{},
 		updated:       map[string]bool{},
 		deleted:       map[string]bool{},
 		foundByCreate: map[string]bool{},
-		decided:       make(chan struct{}),
+		nextPlan:      make(chan struct{}),
 	}
 }
 
@@ -107,8 +109,10 @@ func (t *Tracker) IsUnapplied(component string) bool {
 func (t *Tracker) Refreshed(instance Instance) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if instance.ID != "" && !t.stays[instance.ID] {
-		t.owners[instance.ID] = instance.Owner
+	// Without an ID, no plan could be matched with the instance. And a resource that has left the configuration is
+	// read once more after the plan of its deletion.
+	if instance.ID != "" && !t.planned[instance.ID] {
+		t.unplanned[instance.ID] = instance.Owner
 	}
 }
 
@@ -119,15 +123,19 @@ func (t *Tracker) Refreshed(instance Instance) {
 func (t *Tracker) Planned(instance Instance, deleted bool) (contradicts bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	delete(t.owners, instance.ID)
-	t.stays[instance.ID] = true
+
+	delete(t.unplanned, instance.ID)
+	t.planned[instance.ID] = true
 	if deleted {
 		t.deleted[instance.Owner] = true
 	} else {
 		t.updated[instance.Owner] = true
 	}
-	close(t.decided)
-	t.decided = make(chan struct{})
+
+	// Wake the creates that wait in awaitPlans.
+	close(t.nextPlan)
+	t.nextPlan = make(chan struct{})
+
 	return t.dispositionOf(instance.Owner) == Managed && !t.HasCreated()
 }
 
@@ -136,30 +144,36 @@ func (t *Tracker) Planned(instance Instance, deleted bool) (contradicts bool) {
 func (t *Tracker) WasPlanned(instance Instance) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.stays[instance.ID]
+	return t.planned[instance.ID]
 }
 
-// NoteExisting notes that a create has found a component under its name, and returns what is known about
-// that. Without consent it need not wait, because a later plan of the other instance fails if the answer was wrong.
-// With consent, the instance that was read may be a deposed one. Then the create takes the component over, and its
-// plan has to show the fields that it overwrites.
-func (t *Tracker) NoteExisting(ctx context.Context, owner string, consent bool) Disposition {
-	if consent {
+// NoteExisting notes that a create has found a component under its name, and returns what is known about that.
+//
+// If the create has adoption_policy = "Always", it first waits for the plan of the instance that has the component.
+// That may be a deposed one. Then the create takes the component over, and its plan has to show the fields that it
+// overwrites. Other creates need not wait, because the later plan of that instance fails if the answer was wrong.
+func (t *Tracker) NoteExisting(ctx context.Context, owner string, adoptsAlways bool) Disposition {
+	if adoptsAlways {
 		t.awaitPlans(ctx, owner)
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.foundByCreate[owner] = consent
+	t.foundByCreate[owner] = adoptsAlways
 	return t.dispositionOf(owner)
 }
 
-// dispositionOf returns what happens to a component that a create has found. A planned deletion is either that of a resource
-// with another address, or that of a deposed instance. Only consent lets a create go on in both cases.
+// dispositionOf returns what happens to a component that a create has found. It returns Unclaimed if no create has.
+// The caller holds the lock.
 func (t *Tracker) dispositionOf(owner string) Disposition {
-	consent, found := t.foundByCreate[owner]
-	belongsToOther := t.updated[owner] || (t.deleted[owner] && !consent)
+	adoptsAlways, found := t.foundByCreate[owner]
+	// A planned deletion is either that of a resource with another address, or that of a deposed instance. Only
+	// adoption_policy = "Always" lets a create go on in both cases.
+	belongsToOther := t.updated[owner] || (t.deleted[owner] && !adoptsAlways)
+
+	// The order matters if the state has two instances of the component, and only one has a plan. The create may still
+	// replace the other one.
 	switch {
-	case found && t.has(owner):
+	case found && t.hasUnplanned(owner):
 		return Replaced
 	case found && belongsToOther:
 		return Managed
@@ -167,13 +181,15 @@ func (t *Tracker) dispositionOf(owner string) Disposition {
 	return Unclaimed
 }
 
-// IsReplaced reports whether an owner's instance is replaced.
+// IsReplaced reports whether a create replaces an owner's instance, because that was read and gets no plan within
+// the time of grace. It remembers that answer, so that a later plan of the instance fails.
 func (t *Tracker) IsReplaced(ctx context.Context, owner string) bool {
 	allPlanned := t.awaitPlans(ctx, owner)
 	if allPlanned {
+		// No instance of the owner is tainted, or none was read.
 		return false
 	}
-	return t.replace(owner)
+	return t.assumeReplaced(owner)
 }
 
 // awaitPlans waits for the plans of an owner's instances that were read, because Terraform plans instances in any
@@ -182,37 +198,40 @@ func (t *Tracker) awaitPlans(ctx context.Context, owner string) bool {
 	ctx, cancel := context.WithTimeout(ctx, grace)
 	defer cancel()
 	for {
-		found, decided := t.find(owner)
-		if !found {
+		unplanned, nextPlan := t.checkUnplanned(owner)
+		if !unplanned {
 			return true
 		}
 		select {
-		case <-decided:
+		case <-nextPlan:
 		case <-ctx.Done():
 			return false
 		}
 	}
 }
 
-func (t *Tracker) find(owner string) (found bool, decided <-chan struct{}) {
+// checkUnplanned is hasUnplanned with the lock. It also returns the channel on which to wait for the next plan.
+func (t *Tracker) checkUnplanned(owner string) (found bool, nextPlan <-chan struct{}) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.has(owner), t.decided
+	return t.hasUnplanned(owner), t.nextPlan
 }
 
-// replace marks an owner as replaced, unless its last instance has been planned in the meantime.
-func (t *Tracker) replace(owner string) bool {
+// assumeReplaced notes that a create expects to get an owner's component, and reports whether it has noted that.
+// It does not if the owner's last instance has been planned in the meantime.
+func (t *Tracker) assumeReplaced(owner string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.has(owner) {
+	if t.hasUnplanned(owner) {
 		t.foundByCreate[owner] = false
 	}
-	return t.has(owner)
+	return t.hasUnplanned(owner)
 }
 
-func (t *Tracker) has(owner string) bool {
-	for _, read := range t.owners {
-		if read == owner {
+// hasUnplanned reports whether an instance of an owner was read, and has no plan yet. The caller holds the lock.
+func (t *Tracker) hasUnplanned(owner string) bool {
+	for _, instanceOwner := range t.unplanned {
+		if instanceOwner == owner {
 			return true
 		}
 	}

@@ -17,8 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// Access is the way of one user to one cluster, with the settings of the provider. It is safe for
-// concurrent use.
+// Access is one user's connection to one cluster, with the settings of the provider. It is safe for concurrent use.
 type Access struct {
 	Options Options
 	Timing
@@ -45,9 +44,10 @@ type Facts struct {
 	DeclaresConditions Map[schema.GroupVersionKind, bool]
 	// CreatedNamespaces are those that this run has created. Only [Access.AsProvider] has them.
 	CreatedNamespaces Map[string, bool]
-	// Edited are the objects in which the last refresh has seen fields of reclaimed managers, by owner ID.
+	// Edited are the objects in which the last refresh has seen fields that an update may take over, such as those of
+	// kubectl edit. Its key is the owner ID of their component.
 	Edited Map[string, map[object.ID]*unstructured.Unstructured]
-	// Silent says when a request for a type last got no answer.
+	// Silent says when a request for a type last got no answer, as when its conversion webhook hangs.
 	Silent Map[schema.GroupVersionKind, time.Time]
 }
 
@@ -62,7 +62,7 @@ func (a Account) User() string {
 	return "system:serviceaccount:" + a.Namespace + ":" + a.Name
 }
 
-// New returns an access without a cluster.
+// New returns an access without a cluster. Options that are not set get their defaults.
 func New(options Options) *Access {
 	if options.AnnotationPrefix == "" {
 		options.AnnotationPrefix = DefaultAnnotationPrefix
@@ -79,7 +79,7 @@ func New(options Options) *Access {
 	return &Access{Options: options, Timing: defaultTiming, Secrets: options.Secrets}
 }
 
-// Connect sets the cluster.
+// Connect sets the cluster. If the user has set cluster_id, that replaces the UID of kube-system as its identity.
 func (s *Access) Connect(connection *cluster.Cluster) {
 	s.Cluster = connection
 	if s.Options.ClusterID != "" {
@@ -94,10 +94,18 @@ func (s *Access) As(account Account) (*Access, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Access{Options: s.Options, Timing: s.Timing, Cluster: connection, Secrets: s.Secrets, Account: account, provider: s}, nil
+	return &Access{
+		Options:  s.Options,
+		Timing:   s.Timing,
+		Cluster:  connection,
+		Secrets:  s.Secrets,
+		Account:  account,
+		provider: s,
+	}, nil
 }
 
-// With returns the same access with other options.
+// With returns a copy of the access with changed options, and with nothing in Known. If the access impersonates a
+// service account, the options of [Access.AsProvider] change in the same way.
 func (s *Access) With(change func(*Options)) *Access {
 	other := &Access{Options: s.Options, Timing: s.Timing, Cluster: s.Cluster, Secrets: s.Secrets, Account: s.Account}
 	change(&other.Options)
@@ -107,7 +115,7 @@ func (s *Access) With(change func(*Options)) *Access {
 	return other
 }
 
-// HidesLogs reports whether messages must not quote containers.
+// HidesLogs reports whether messages must not quote the logs and last messages of containers.
 func (s *Access) HidesLogs() bool { return s.Options.Logs == LogsHidden }
 
 // AsProvider returns the access with the provider's own identity.
@@ -151,11 +159,11 @@ func (s *Access) Get(ctx context.Context, served object.Type, id object.ID) (*un
 // such a text before you shorten it or write it anywhere.
 func (s *Access) Clean(text string) string { return s.Secrets.Clean(text) }
 
-// IgnoredMetadata returns the pointers to the annotations and labels of an object that the
-// provider's settings leave to others. This never includes those that the provider itself uses.
+// IgnoredMetadata returns sorted JSON pointers to those annotations and labels of an object that the provider's
+// settings tell it to ignore. They never include the provider's own keys, such as the ownership label.
 func (s *Access) IgnoredMetadata(obj *unstructured.Unstructured) []string {
 	var pointers []string
-	choose := func(field string, keys map[string]string, patterns []*regexp.Regexp) {
+	addMatching := func(field string, keys map[string]string, patterns []*regexp.Regexp) {
 		for key := range keys {
 			matchesKey := func(p *regexp.Regexp) bool { return p.MatchString(key) }
 			if !object.IsOurKey(key, s.Options.AnnotationPrefix) && slices.ContainsFunc(patterns, matchesKey) {
@@ -163,8 +171,9 @@ func (s *Access) IgnoredMetadata(obj *unstructured.Unstructured) []string {
 			}
 		}
 	}
-	choose("annotations", obj.GetAnnotations(), s.Options.IgnoreAnnotations)
-	choose("labels", obj.GetLabels(), s.Options.IgnoreLabels)
+
+	addMatching("annotations", obj.GetAnnotations(), s.Options.IgnoreAnnotations)
+	addMatching("labels", obj.GetLabels(), s.Options.IgnoreLabels)
 	slices.Sort(pointers)
 	return pointers
 }

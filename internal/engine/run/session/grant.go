@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// lifeVerbs are those that the provider uses to install, refresh, update, roll back and destroy an object.
-var lifeVerbs = []string{"get", "list", "watch", "create", "update", "patch", "delete"}
+// lifecycleVerbs are those that the provider uses to install, refresh, update, roll back and destroy an object.
+var lifecycleVerbs = []string{"get", "list", "watch", "create", "update", "patch", "delete"}
 
 // Scope is a resource in a namespace, or in the cluster if Namespace is empty.
 type Scope struct {
@@ -21,7 +21,8 @@ type Scope struct {
 	Namespace string
 }
 
-// Grant is one request to an administrator, which lets a user manage the objects of a component.
+// Grant lists the permissions that a user lacks to manage the objects of a component. An error uses it to print all
+// kubectl commands at once, so that the user has to ask an administrator only once.
 type Grant struct {
 	Component, User string
 	// Served has the scopes to grant. It is false for a kind that the cluster does not serve yet.
@@ -36,7 +37,7 @@ type grantedError struct {
 
 func (e grantedError) Unwrap() error { return e.error }
 
-// Solves returns an error for which [GrantAdvice] gives the commands of the grant.
+// Solves wraps the error of a refused request, so that [GrantAdvice] returns the commands of this grant for it.
 func (g Grant) Solves(err error) error { return grantedError{err, g} }
 
 // advice returns the commands that create one role for each namespace, and one for the kinds without a namespace.
@@ -45,6 +46,7 @@ func (g Grant) advice() string {
 	for scope := range g.Served {
 		byNamespace[scope.Namespace] = append(byNamespace[scope.Namespace], scope)
 	}
+
 	lines := []string{"An administrator can grant the permissions to manage all refused kinds with these commands:"}
 	for _, namespace := range slices.Sorted(maps.Keys(byNamespace)) {
 		lines = append(lines, g.commands(namespace, byNamespace[namespace])...)
@@ -52,15 +54,19 @@ func (g Grant) advice() string {
 	return strings.Join(lines, "\n  ")
 }
 
+// commands returns two kubectl commands, which create a Role for the scopes and bind it to the user. With an empty
+// namespace, it is a ClusterRole.
 func (g Grant) commands(namespace string, scopes []Scope) []string {
 	slices.SortFunc(scopes, func(a, b Scope) int { return strings.Compare(a.Resource.String(), b.Resource.String()) })
 	var resources []string
 	for _, scope := range scopes {
 		resources = append(resources, scope.Resource.String())
 	}
+
 	// A later version of the chart can need another role, which must not collide with this one.
 	sum := sha256.Sum256(fmt.Append(nil, g.User, resources))
 	name := fmt.Sprintf("component-%s-%x", g.Component, sum[:3])
+
 	kubectl := "kubectl"
 	kind := "ClusterRole"
 	if namespace != "" {
@@ -68,23 +74,36 @@ func (g Grant) commands(namespace string, scopes []Scope) []string {
 		kind = "Role"
 	}
 	role := strings.ToLower(kind)
-	create := fmt.Sprintf("%s create %s %s --verb=%s --resource=%s", kubectl, role, name, strings.Join(lifeVerbs, ","), strings.Join(resources, ","))
+
+	create := fmt.Sprintf("%s create %s %s --verb=%s --resource=%s",
+		kubectl, role, name, strings.Join(lifecycleVerbs, ","), strings.Join(resources, ","))
 	hasUnservedKind := slices.ContainsFunc(scopes, func(scope Scope) bool { return !g.Served[scope] })
 	if hasUnservedKind {
 		// "kubectl create role" refuses a resource whose CRD the component has yet to install.
 		create = fmt.Sprintf("echo '%s' | %s create -f -", roleManifest(kind, name, scopes), kubectl)
 	}
+
 	bind := fmt.Sprintf("%[1]s create %[2]sbinding %[3]s --%[2]s=%[3]s --user='%[4]s'", kubectl, role, name, g.User)
 	return []string{create, bind}
 }
 
+// roleManifest returns the JSON of a Role or ClusterRole that allows lifecycleVerbs on the scopes.
 func roleManifest(kind, name string, scopes []Scope) []byte {
 	var rules []rbacv1.PolicyRule
 	for _, scope := range scopes {
-		rules = append(rules, rbacv1.PolicyRule{Verbs: lifeVerbs, APIGroups: []string{scope.Resource.Group}, Resources: []string{scope.Resource.Resource}})
+		rules = append(rules, rbacv1.PolicyRule{
+			Verbs:     lifecycleVerbs,
+			APIGroups: []string{scope.Resource.Group},
+			Resources: []string{scope.Resource.Resource},
+		})
 	}
-	manifest, _ := json.Marshal(map[string]any{ // It has only strings.
-		"apiVersion": rbacv1.SchemeGroupVersion.String(), "kind": kind, "metadata": map[string]string{"name": name}, "rules": rules,
+
+	// Marshal cannot fail, because the manifest has only strings.
+	manifest, _ := json.Marshal(map[string]any{
+		"apiVersion": rbacv1.SchemeGroupVersion.String(),
+		"kind":       kind,
+		"metadata":   map[string]string{"name": name},
+		"rules":      rules,
 	})
 	return manifest
 }

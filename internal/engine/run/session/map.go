@@ -29,13 +29,14 @@ func (m *Map[K, V]) Delete(key K) { m.entries.Delete(key) }
 // wait for the first one, and all get the same value. Errors are neither remembered nor shared.
 func (m *Map[K, V]) LoadOrMake(key K, build func() (V, error)) (V, error) {
 	done := make(chan struct{})
-	running, waits := m.building.LoadOrStore(key, done)
-	if waits {
+	running, otherIsBuilding := m.building.LoadOrStore(key, done)
+	if otherIsBuilding {
 		<-running.(chan struct{})
 	} else {
 		defer close(done)
 		defer m.building.Delete(key)
 	}
+
 	if value, ok := m.Load(key); ok {
 		return value, nil
 	}
@@ -43,6 +44,8 @@ func (m *Map[K, V]) LoadOrMake(key K, build func() (V, error)) (V, error) {
 	if err != nil {
 		return value, err
 	}
+
+	// If the first build has failed, all callers that waited for it build at the same time. The first result wins.
 	first, _ := m.entries.LoadOrStore(key, value)
 	return first.(V), nil
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// Options are the settings of the provider, which apply to all components. Their JSON is a part of each
-// fingerprint.
+// Options are the settings of the provider, which apply to all components. Their JSON is a part of the fingerprint
+// with which a plan skips the rendering, so a changed setting makes it render again.
 type Options struct {
 	// AnnotationPrefix is the prefix of the owner label and of policy annotations.
 	AnnotationPrefix string
@@ -51,7 +51,8 @@ type Options struct {
 	Logs Logs
 	// Version is the version of the provider, which records mention.
 	Version string
-	// CheckShortcuts makes a plan render, and a refresh compare, although they could skip that. They fail if the result differs.
+	// CheckShortcuts makes a plan render, and a refresh compare, although they could skip that. They fail if the result
+	// differs.
 	CheckShortcuts bool `json:"-"`
 }
 

@@ -42,7 +42,8 @@ type Peers struct {
 
 // LastPlan is what an apply keeps of the plan that Terraform has repeated for it.
 type LastPlan struct {
-	// Capabilities hold even if somebody has installed a kind since. They are nil if the plan has left its objects unknown.
+	// Capabilities are the cluster's version and APIs with which that plan has rendered. They hold even if somebody has
+	// installed a kind since. They are nil if the plan has left its objects unknown.
 	Capabilities *component.Capabilities
 	// Losses are the keys of the data whose loss a plan with render_at_apply has announced.
 	Losses []string

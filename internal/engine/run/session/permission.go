@@ -30,10 +30,12 @@ var ErrUnidentified = errors.New("the provider identifies a cluster by its names
 // IsUnusable reports whether an error says that the cluster does not answer, or does not admit the user. The
 // run may still create the cluster, or grant the access.
 func IsUnusable(err error) bool {
-	_, lacks := errors.AsType[permissionError](err)
-	if lacks || errors.Is(err, ErrUnidentified) {
+	_, lacksPermission := errors.AsType[permissionError](err)
+	if lacksPermission || errors.Is(err, ErrUnidentified) {
 		return true
 	}
+
+	// ConnectionError wraps these two causes in an AbortedError. It also wraps others, such as an internal error.
 	aborted, ok := errors.AsType[*fault.AbortedError](err)
 	return ok && (cluster.IsUnreachable(aborted) || cluster.ReasonOf(aborted) == cluster.Unauthorized)
 }
@@ -48,7 +50,8 @@ type Refusal struct {
 	Scope
 }
 
-// RefusalOf returns the request whose refusal has caused an error. ok is false if the error does not name one.
+// RefusalOf returns the request whose refusal has caused an error. ok is false if the error does not name one, as when
+// an admission webhook has forbidden the request.
 func RefusalOf(err error) (_ Refusal, ok bool) {
 	if cluster.ReasonOf(err) != cluster.Forbidden {
 		return Refusal{}, false
@@ -70,22 +73,29 @@ func RefusalIn(message string) (_ Refusal, ok bool) {
 // error does not name one.
 func GrantAdvice(err error) string {
 	if granted, ok := errors.AsType[grantedError](err); ok {
+		// The apply has collected the refusals of several kinds, so one set of commands covers them all.
 		return granted.grant.advice()
 	}
+
 	refusal, ok := RefusalOf(err)
 	if !ok {
 		return ""
 	}
+
+	// kubectl wants the group before the subresource, as in "deployments.apps/scale".
 	plural, subresource, _ := strings.Cut(refusal.Resource.Resource, "/")
 	resource := path.Join(schema.GroupResource{Resource: plural, Group: refusal.Resource.Group}.String(), subresource)
+
 	role := "clusterrole"
-	scope := ""
+	namespaceFlag := ""
 	if refusal.Namespace != "" {
 		role = "role"
-		scope = " -n " + refusal.Namespace
+		namespaceFlag = " -n " + refusal.Namespace
 	}
+
 	roleName := refusal.Verb + "-" + plural
 	return fmt.Sprintf("An administrator can grant the permission with these commands:\n"+
 		"  kubectl%[1]s create %[2]s %[3]s --verb=%[4]s --resource=%[5]s\n"+
-		"  kubectl%[1]s create %[2]sbinding %[3]s --%[2]s=%[3]s --user='%[6]s'", scope, role, roleName, refusal.Verb, resource, refusal.User)
+		"  kubectl%[1]s create %[2]sbinding %[3]s --%[2]s=%[3]s --user='%[6]s'",
+		namespaceFlag, role, roleName, refusal.Verb, resource, refusal.User)
 }

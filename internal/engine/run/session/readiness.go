@@ -6,8 +6,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
-// Hints returns the hints of a live object together with the provider's rules for its kind. A stopped
-// workload gets none, because they are about running pods.
+// Hints returns all rules by which the readiness of a live object is judged. It adds the provider's rules for the kind
+// to own, the rules of this object. A workload that the provider has stopped does not get them, because they are about
+// running pods.
 func (s *Access) Hints(live *unstructured.Unstructured, own status.Hints) status.Hints {
 	if _, stopped := s.OwnerLabels().StoppedAt(live); !stopped {
 		own.Provider = s.Options.Readiness.For(live.GroupVersionKind().GroupKind())

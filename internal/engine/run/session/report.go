@@ -9,19 +9,24 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Reported returns the problems of an error as the user gets them. Objects with the same remedy share one error,
-// which ends with the commands for a missing permission.
+// Reported splits a joined error into the problems that the user gets. Objects with the same title and advice share
+// one error. If they lack a permission, its advice ends with the commands that grant it.
 func Reported(err error) (problems []error) {
 	var ofObjects []*fault.ObjectError
 	for _, problem := range object.Problems(err) {
 		ofObject, ok := errors.AsType[*fault.ObjectError](problem)
 		_, notReady := errors.AsType[*fault.NotReadyError](problem)
 		if !ok || notReady {
+			// Only errors about a single object are merged. A NotReadyError has its own report of the objects.
 			problems = append(problems, problem)
 			continue
 		}
+
+		// Work on a copy, so that err stays as it is.
 		copied := *ofObject
 		copied.Advice = strings.TrimSpace(copied.Advice + "\n\n" + GrantAdvice(problem))
+
+		// Absorb adds the problem to an earlier error, if the advice of that one also solves it.
 		absorb := func(earlier *fault.ObjectError) bool { return earlier.Absorb(&copied) }
 		absorbed := slices.ContainsFunc(ofObjects, absorb)
 		if !absorbed {

@@ -29,8 +29,8 @@ type Timing struct {
 	ReadTimeout time.Duration
 }
 
-// LeasePace says how a Lease is kept: it expires Duration after its last renewal, the holder renews
-// it every Renewal, and others check it every Look.
+// LeasePace says how a Lease is kept. It expires Duration after its last renewal, and the holder renews it every
+// Renewal. A process that waits for the Lease reads it again after each Look.
 type LeasePace struct{ Duration, Renewal, Look time.Duration }
 
 var defaultTiming = Timing{

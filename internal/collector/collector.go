@@ -24,8 +24,9 @@ func init() {
 	}
 }
 
+// tune delays the first collection, and switches to laterPercent after it.
 func tune() {
 	debug.SetGCPercent(firstPercent)
-	// The first collection finds this value unreachable.
+	// Nothing refers to this new value, so the first collection frees it, and thereby runs the cleanup.
 	runtime.AddCleanup(new(*int), func(percent int) { debug.SetGCPercent(percent) }, laterPercent)
 }

@@ -7,7 +7,7 @@ import (
 	"os"
 )
 
-// IsAttended reports whether the process has a terminal, and does not run in a pipeline.
+// IsAttended reports whether a person is likely to watch: the process has a terminal, and does not run in a CI pipeline.
 func IsAttended(getenv func(string) string) bool {
 	if getenv("TF_IN_AUTOMATION") != "" || getenv("CI") != "" {
 		return false
@@ -27,6 +27,7 @@ func WriteLine(line string) error {
 		return err
 	}
 	defer terminal.Close()
+
 	if !isForeground(terminal) {
 		return errBackground
 	}

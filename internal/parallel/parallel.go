@@ -9,7 +9,9 @@ import (
 
 // Map returns a result for each item, in their order. At most limit calls run at a time. The first error ends the
 // context of the others.
-func Map[Item, Result any](ctx context.Context, limit int, items []Item, call func(context.Context, Item) (Result, error)) ([]Result, error) {
+func Map[Item, Result any](
+	ctx context.Context, limit int, items []Item, call func(context.Context, Item) (Result, error),
+) ([]Result, error) {
 	results := make([]Result, len(items))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(limit)

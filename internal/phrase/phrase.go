@@ -22,13 +22,13 @@ func Plural(n int, one, many string) string {
 	return many
 }
 
-// Shortened sorts the names and returns them as [Listed] does.
+// Shortened sorts the texts in place, and returns them as [Listed] does.
 func Shortened(texts []string) string {
 	slices.Sort(texts)
 	return Listed(texts)
 }
 
-// ShortDuration returns a duration without parts that are zero: "10m" instead of "10m0s".
+// ShortDuration returns a duration without trailing parts that are zero: "10m" for "10m0s", and "1h" for "1h0m0s".
 func ShortDuration(d time.Duration) string {
 	text := d.String()
 	if strings.HasSuffix(text, "m0s") {

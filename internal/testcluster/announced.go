@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// provider is the user agent of the provider in the audit log.
-const provider = "terraform-provider-component"
+// providerAgent is the user agent of the provider in the audit log.
+const providerAgent = "terraform-provider-component"
 
 // removed replaces the entry of an object that is no longer in the attribute changes.
 const removed = "removed"
@@ -20,9 +20,9 @@ const removed = "removed"
 // relabelled replaces the entry of an object that changes although its text stays the same.
 const relabelled = "relabelled"
 
-// written lists the possible effects of an apply on an object, by the word for it in the attribute
-// changes.
-var written = map[string][]string{
+// allowedEffects lists what an apply may do to an object, by the word with which the attribute changes announces it.
+// The effects are those of effectOf, and "" means no write. An entry that has not changed has the word "".
+var allowedEffects = map[string][]string{
 	// A create can continue an earlier one, and then deletes hooks that have run. It can also
 	// follow the deletion of another component.
 	"created first":         {"created", "updated", "recreated", "deleted", ""},
@@ -36,20 +36,21 @@ var written = map[string][]string{
 	"ran again":             {"recreated", "created"},
 	"applied again":         {"updated"},
 	"created if absent":     {"created", ""},
-	"waited for":            {"updated", ""}, // it loses the marks of the component
+	"waited for":            {"updated", ""}, // it loses the ownership labels
 	"taken over":            {"updated", ""}, // a hook that has run can already be deleted
 	"kept for running pods": {""},
 	"kept absent":           {"deleted", "updated", ""}, // it can also be released, or not exist
 	"not run":               {""},
 	"used again":            {"updated", ""},
-	removed:                 {"deleted", "updated", ""}, // it stays without marks, or no longer existed
+	removed:                 {"deleted", "updated", ""}, // it is orphaned, or no longer existed
 	relabelled:              {"updated", ""},            // the text can also change because of the live object
 
 	"kept for running pods and taken over": {"updated"},
 }
 
-// Announced returns the attribute changes after an apply. It adds an entry for each object of which
-// only version labels change. The plan announces such objects in the attribute details.
+// Announced returns after, the attribute changes after an apply, with the entry relabelled for each object of which
+// only version labels change. Such an object keeps its entry in changes, but differs in the attribute objects. The plan
+// announces it in the attribute details.
 func Announced(before, after, objectsBefore, objectsAfter map[string]string) map[string]string {
 	announced := maps.Clone(after)
 	for id, text := range after {
@@ -60,38 +61,44 @@ func Announced(before, after, objectsBefore, objectsAfter map[string]string) map
 	return announced
 }
 
-// ExpectAnnounced compares the attribute changes of an apply with the writes of the provider since
-// the log was opened. before and after are the values of the attribute before and after the apply.
+// ExpectAnnounced fails the test if the provider's writes since the log was opened differ from what the attribute
+// changes announces. before and after are the values of that attribute before and after the apply.
 // The objects in except are ignored.
 func (a *Audit) ExpectAnnounced(tb testing.TB, before, after map[string]string, except ...string) {
 	tb.Helper()
 	all := map[string]string{}
-	ids := map[string]string{}
+	idsByResource := map[string]string{}
 	maps.Copy(all, before)
 	maps.Copy(all, after)
 	for id := range all {
-		ids[resourceOf(id)] = id
+		idsByResource[resourceOf(id)] = id
 	}
+
+	// Collect the provider's writes by object. The function stores them itself, so Writes need not keep any.
 	writes := map[string][]Write{}
 	a.Writes(tb, func(w Write) bool {
-		id, ok := ids[w.Resource+" "+w.Namespace+"/"+w.Name]
+		id, ok := idsByResource[w.Resource+" "+w.Namespace+"/"+w.Name]
 		if !ok {
-			id, ok = ids[w.Resource+" /"+w.Name]
+			// The ID may lack the namespace. For example, the audit log puts a Namespace into itself.
+			id, ok = idsByResource[w.Resource+" /"+w.Name]
 		}
 		carriedOut := !w.DryRun && w.Code < 300
-		if ok && w.UserAgent == provider && carriedOut {
+		if ok && w.UserAgent == providerAgent && carriedOut {
 			writes[id] = append(writes[id], w)
 		}
 		return false
 	})
+
 	for _, id := range slices.Sorted(maps.Keys(all)) {
 		announced := announcedFor(before, after, id)
 		if announced == "created" && len(before) == 0 {
+			// The whole component is new, which allows more effects.
 			announced = "created first"
 		}
-		did := effectOf(writes[id])
-		if !slices.Contains(written[announced], did) && !slices.Contains(except, id) {
-			tb.Errorf("%s: the attribute changes was %q and is %q, but the effect of the apply is %q: %v", id, before[id], after[id], did, writes[id])
+		effect := effectOf(writes[id])
+		if !slices.Contains(allowedEffects[announced], effect) && !slices.Contains(except, id) {
+			tb.Errorf("%s: the attribute changes was %q and is %q, but the effect of the apply is %q: %v",
+				id, before[id], after[id], effect, writes[id])
 		}
 	}
 }
@@ -103,37 +110,45 @@ func announcedFor(before, after map[string]string, id string) string {
 	case !stays:
 		return removed
 	case text == before[id]:
+		// The entry is that of an earlier apply, so this one announces nothing.
 		return ""
 	}
+
+	// An entry is like "updated (2): .spec.replicas".
 	event, _, _ := strings.Cut(text, " (")
 	return event
 }
 
-// resourceOf converts an ID such as "Deployment.apps/shop/web" to the form of the audit log.
+// resourceOf converts an ID such as "Deployment.apps/shop/web" to the form "deployments.apps shop/web".
 func resourceOf(id string) string {
 	kind, name, _ := strings.Cut(id, "/")
 	if !strings.Contains(name, "/") {
+		// The ID has no namespace.
 		name = "/" + name
 	}
+
 	kind, group, _ := strings.Cut(kind, ".")
 	plural, singular := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Group: group, Kind: kind})
 	if strings.HasSuffix(kind, "Params") {
+		// The resource of IngressClassParams is ingressclassparams, but the guess would append "es".
 		plural = singular
 	}
 	return fmt.Sprintf("%s %s", plural.GroupResource(), name)
 }
 
-// effectOf returns the combined effect of writes on an object.
+// effectOf returns the combined effect of successful writes on an object; empty if there are none.
 func effectOf(writes []Write) string {
 	effect := ""
 	for _, write := range writes {
+		// Only the code 201 shows a create, because server-side apply sends a patch. The order matters: once an
+		// object is created, later updates and deletions do not change the effect.
 		switch {
 		case write.Code == 201 && effect == "deleted":
 			effect = "recreated"
 		case write.Code == 201:
 			effect = "created"
 		case effect == "created" || effect == "recreated":
-			// A hook is deleted after it has run.
+			// For example, a hook is deleted after it has run.
 		case write.Verb == "delete":
 			effect = "deleted"
 		default:

@@ -9,25 +9,29 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Approval is the data that a plan names as deleted. The zero value names nothing.
+// Approval lists the data whose loss a plan has announced, which tests call naming it. The zero value names nothing.
 type Approval struct {
-	// named has the keys of claims, volumes and Namespaces. The UID is that of the claim or volume at
+	// uids has the keys of PVCs, volumes and Namespaces. The UID is that of the PVC or volume at
 	// the time of the plan; empty if it is not known.
-	named map[string]types.UID
+	uids map[string]types.UID
 }
 
-// NamedLosses reads the warnings of a plan, as Terraform prints them.
+// NamedLosses returns the objects that a plan lists in its warnings about lost data. printed is Terraform's output.
 func NamedLosses(printed string) Approval {
-	a := Approval{named: map[string]types.UID{}}
-	loses := false
+	a := Approval{uids: map[string]types.UID{}}
+	inLossWarning := false
 	for line := range strings.Lines(decoration.ReplaceAllString(printed, "")) {
 		if strings.HasPrefix(line, "Warning: ") || strings.HasPrefix(line, "Error: ") {
-			loses = lossTitle.MatchString(line)
+			// A title begins the next diagnostic.
+			inLossWarning = lossTitle.MatchString(line)
 			continue
 		}
+
+		// A warning about recreated objects can also list an unbound PVC. If it says that the PVC holds no data, it
+		// approves no loss.
 		key := dataLine.FindStringSubmatch(line)
-		if loses && key != nil && !strings.Contains(line, "holds no data") {
-			a.named[key[1]] = ""
+		if inLossWarning && key != nil && !strings.Contains(line, "holds no data") {
+			a.uids[key[1]] = ""
 		}
 	}
 	return a
@@ -40,18 +44,19 @@ var (
 	dataLine   = regexp.MustCompile(`^ ((?:PersistentVolumeClaim|PersistentVolume|Namespace)/\S+)`)
 )
 
-// Approve is like [NamedLosses] for a plan that was just made. The approval holds for the claims and volumes
+// Approve is like [NamedLosses] for a plan that was just made. The approval holds for the PVCs and volumes
 // that exist now, and not for later ones with the same names.
 func Approve(tb testing.TB, kubeconfig, printed string) Approval {
 	tb.Helper()
 	a := NamedLosses(printed)
-	for key := range a.named {
+	for key := range a.uids {
 		var err error
+		// A Namespace keeps its empty UID, so its approval holds for all PVCs in it.
 		switch parts := strings.Split(key, "/"); {
-		case parts[0] == claimKind && len(parts) == 3:
-			a.named[key], err = readerOf(tb, kubeconfig).uid(claims, parts[1], parts[2])
+		case parts[0] == pvcKind && len(parts) == 3:
+			a.uids[key], err = readerOf(tb, kubeconfig).uid(pvcResource, parts[1], parts[2])
 		case parts[0] == volumeKind:
-			a.named[key], err = readerOf(tb, kubeconfig).uid(volumes, "", parts[1])
+			a.uids[key], err = readerOf(tb, kubeconfig).uid(volumeResource, "", parts[1])
 		}
 		if err != nil {
 			tb.Errorf("read %s: %v", key, err)
@@ -60,26 +65,27 @@ func Approve(tb testing.TB, kubeconfig, printed string) Approval {
 	return a
 }
 
-// And returns the approval of two plans together.
+// And returns the approval of two plans together. If both name an object, the UID of a counts.
 func (a Approval) And(other Approval) Approval {
-	both := Approval{named: map[string]types.UID{}}
-	maps.Copy(both.named, other.named)
-	maps.Copy(both.named, a.named)
+	both := Approval{uids: map[string]types.UID{}}
+	maps.Copy(both.uids, other.uids)
+	maps.Copy(both.uids, a.uids)
 	return both
 }
 
-// covers reports whether the plan has named a claim or a volume, or the Namespace of the claim. uid is
+// covers reports whether the plan has named a PVC or a volume, or the Namespace of the PVC. uid is
 // empty for an object that the apply has created.
 func (a Approval) covers(key string, uid types.UID) bool {
-	planned, announced := a.named[key]
+	planned, announced := a.uids[key]
 	mayBeSameObject := planned == "" || uid == "" || planned == uid
 	if announced && mayBeSameObject {
 		return true
 	}
+
 	parts := strings.Split(key, "/")
-	if parts[0] != claimKind {
+	if parts[0] != pvcKind {
 		return false
 	}
-	_, ok := a.named["Namespace/"+parts[1]]
+	_, ok := a.uids["Namespace/"+parts[1]]
 	return ok
 }

@@ -50,8 +50,8 @@ type Audit struct {
 	path   string
 	offset int64
 	client rest.Interface
-	// only is a text that all lines of interest contain. The other lines are not parsed.
-	only []byte
+	// filter is a text that all lines of interest contain. The other lines are not parsed.
+	filter []byte
 }
 
 // OpenAudit opens the audit log of the cluster in a kubeconfig. Only clusters of this package have
@@ -65,6 +65,7 @@ func OpenAudit(tb testing.TB, kubeconfig string) *Audit {
 	return a
 }
 
+// openAudit returns a copy of the cached Audit that begins at the current end of the log.
 func openAudit(kubeconfig string) (*Audit, error) {
 	known, ok := audits.Load(kubeconfig)
 	if !ok {
@@ -74,6 +75,7 @@ func openAudit(kubeconfig string) (*Audit, error) {
 		}
 		known, _ = audits.LoadOrStore(kubeconfig, found)
 	}
+
 	a := known.(Audit)
 	info, err := os.Stat(a.path)
 	if err != nil {
@@ -93,6 +95,7 @@ func findAudit(kubeconfig string) (Audit, error) {
 	if err != nil {
 		return a, err
 	}
+
 	for _, cluster := range file.Clusters {
 		if extension, ok := cluster.Extensions[auditExtension].(*runtime.Unknown); ok {
 			if err := json.Unmarshal(extension.Raw, &a.path); err != nil {
@@ -103,6 +106,8 @@ func findAudit(kubeconfig string) (Audit, error) {
 	if a.path == "" {
 		return a, fmt.Errorf("%s does not name an audit log: run `make cluster`, and start a new cluster", kubeconfig)
 	}
+
+	// The client only sends the marker of [Audit.Writes], and never decodes an answer.
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return a, err
@@ -118,12 +123,14 @@ func findAudit(kubeconfig string) (Audit, error) {
 // their responses.
 func (a *Audit) Writes(tb testing.TB, keep func(Write) bool) []Write {
 	tb.Helper()
-	// The API server writes to the log a moment after its response. So a request of our own marks
-	// the end.
+	// The API server writes to the log a moment after its response. So a request of our own marks the end: the
+	// deletion of a ConfigMap that does not exist.
 	marker := fmt.Sprintf("audit-%08x", rand.Uint32())
 	markerRequest := a.client.Delete().AbsPath("/api/v1/namespaces/default/configmaps", marker)
 	markerRequest.Do(context.WithoutCancel(tb.Context()))
+
 	var kept []Write
+	// Read with a copy, so that the next call begins at the same offset.
 	unread := *a
 	deadline := time.Now().Add(30 * time.Second)
 	for time.Now().Before(deadline) {
@@ -156,14 +163,15 @@ func (a *Audit) read(marker string) (writes []Write, found bool, err error) {
 	if _, err := file.Seek(a.offset, io.SeekStart); err != nil {
 		return nil, false, err
 	}
+
 	lines := bufio.NewReader(file)
+	// If the log was opened in the middle of a line, skip the rest of that line.
 	if a.offset > 0 {
 		before := make([]byte, 1)
 		if _, err := file.ReadAt(before, a.offset-1); err != nil {
 			return nil, false, err
 		}
 		if before[0] != '\n' {
-			// The log was opened in the middle of a line.
 			rest, err := lines.ReadBytes('\n')
 			if err != nil {
 				return nil, false, nil // it is still being written
@@ -171,6 +179,7 @@ func (a *Audit) read(marker string) (writes []Write, found bool, err error) {
 			a.offset += int64(len(rest))
 		}
 	}
+
 	for {
 		line, err := lines.ReadBytes('\n')
 		if errors.Is(err, io.EOF) {
@@ -180,7 +189,8 @@ func (a *Audit) read(marker string) (writes []Write, found bool, err error) {
 			return nil, false, err
 		}
 		a.offset += int64(len(line))
-		if !bytes.Contains(line, a.only) && !bytes.Contains(line, []byte(marker)) {
+
+		if !bytes.Contains(line, a.filter) && !bytes.Contains(line, []byte(marker)) {
 			continue
 		}
 		write, err := parseWrite(line)
@@ -194,6 +204,7 @@ func (a *Audit) read(marker string) (writes []Write, found bool, err error) {
 	}
 }
 
+// parseWrite converts a line of the audit log, which is an Event of audit.k8s.io.
 func parseWrite(line []byte) (Write, error) {
 	var event struct {
 		Verb, RequestURI, UserAgent string
@@ -207,13 +218,19 @@ func parseWrite(line []byte) (Write, error) {
 	if err != nil {
 		return Write{}, err
 	}
+
 	ref := event.ObjectRef
 	resource := strings.TrimSuffix(ref.Resource+"."+ref.APIGroup, ".")
 	if ref.Subresource != "" {
 		resource += "/" + ref.Subresource
 	}
 	return Write{
-		Verb: event.Verb, Resource: resource, Namespace: ref.Namespace, Name: ref.Name, Code: event.ResponseStatus.Code,
-		DryRun: uri.Query().Get("dryRun") != "", UserAgent: event.UserAgent,
+		Verb:      event.Verb,
+		Resource:  resource,
+		Namespace: ref.Namespace,
+		Name:      ref.Name,
+		Code:      event.ResponseStatus.Code,
+		DryRun:    uri.Query().Get("dryRun") != "",
+		UserAgent: event.UserAgent,
 	}, nil
 }

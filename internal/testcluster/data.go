@@ -17,7 +17,7 @@ type Scope struct {
 	// Mentions is a text with the keys of objects, such as a state. The scope includes the volumes in it,
 	// and the namespaces whose names begin with Namespace and a dash.
 	Mentions string
-	// PVCs are the names of the test's claims if it shares its namespace; nil for all claims.
+	// PVCs are the names of the test's PVCs if it shares its namespace; nil for all PVCs.
 	PVCs []string
 }
 
@@ -26,26 +26,32 @@ var (
 	mentionedNamespace = regexp.MustCompile(`/([a-z0-9][-a-z0-9]*)`)
 )
 
+// hasNamespace reports whether a namespace is the test's own, or a further one of the test, such as NAMESPACE-db.
 func (s Scope) hasNamespace(name string) bool {
 	return name == s.Namespace || strings.HasPrefix(name, s.Namespace+"-")
 }
 
-// DataWatch checks one apply for the promise that data is deleted only if the approved plan has named it.
+// DataWatch checks one apply for the promise that data is deleted only if the approved plan has named it in a warning.
+// It reads the PVCs and volumes before and after the apply, and the audit log for what has happened in between.
 type DataWatch struct {
 	scope               Scope
 	reader              reader
 	audit               *Audit
 	namespaces, volumes map[string]bool
-	before              map[string]datum
+	before              map[string]dataState
 }
 
-// WatchData notes the claims and volumes of a scope. Call it right before an apply or a destroy.
+// WatchData notes the PVCs and volumes of a scope. Call it right before an apply or a destroy.
 func WatchData(tb testing.TB, scope Scope) *DataWatch {
 	tb.Helper()
 	w := &DataWatch{
-		scope: scope, reader: readerOf(tb, scope.Kubeconfig), audit: OpenAudit(tb, scope.Kubeconfig),
-		namespaces: map[string]bool{scope.Namespace: true}, volumes: map[string]bool{},
+		scope:      scope,
+		reader:     readerOf(tb, scope.Kubeconfig),
+		audit:      OpenAudit(tb, scope.Kubeconfig),
+		namespaces: map[string]bool{scope.Namespace: true},
+		volumes:    map[string]bool{},
 	}
+
 	for _, match := range mentionedNamespace.FindAllStringSubmatch(scope.Mentions, -1) {
 		if scope.hasNamespace(match[1]) {
 			w.namespaces[match[1]] = true
@@ -54,29 +60,32 @@ func WatchData(tb testing.TB, scope Scope) *DataWatch {
 	for _, match := range mentionedVolume.FindAllStringSubmatch(scope.Mentions, -1) {
 		w.volumes[match[1]] = true
 	}
-	w.audit.only = []byte(scope.Namespace)
-	w.before = w.look(tb)
+
+	w.audit.filter = []byte(scope.Namespace)
+	w.before = w.readData(tb)
 	return w
 }
 
-// look returns the claims and volumes of the scope by key.
-func (w *DataWatch) look(tb testing.TB) map[string]datum {
+// readData returns the PVCs and volumes of the scope by key.
+func (w *DataWatch) readData(tb testing.TB) map[string]dataState {
 	tb.Helper()
-	found := map[string]datum{}
+	found := map[string]dataState{}
 	for namespace := range w.namespaces {
-		some, err := w.reader.claimsIn(namespace, w.scope.PVCs)
+		pvcs, err := w.reader.readPVCs(namespace, w.scope.PVCs)
 		if err != nil {
 			tb.Errorf("read the claims of %s: %v", namespace, err)
 		}
-		maps.Copy(found, some)
+		maps.Copy(found, pvcs)
 	}
-	for _, claim := range found {
-		if claim.partner != "" {
-			w.volumes[claim.partner] = true
+
+	// Remember the volumes, so that the reading after the apply finds them even if their PVCs are gone.
+	for _, pvc := range found {
+		if pvc.boundTo != "" {
+			w.volumes[pvc.boundTo] = true
 		}
 	}
 	for name := range w.volumes {
-		if volume, ok, err := w.reader.volume(name, found); err != nil {
+		if volume, ok, err := w.reader.readVolume(name, found); err != nil {
 			tb.Errorf("read the volume %s: %v", name, err)
 		} else if ok {
 			found[volumeKind+"/"+name] = volume
@@ -85,7 +94,7 @@ func (w *DataWatch) look(tb testing.TB) map[string]datum {
 	return found
 }
 
-// Loss is a claim or a volume that an apply has deleted, or has left for a controller to delete.
+// Loss is a PVC or a volume that an apply has deleted, or has left for a controller to delete.
 type Loss struct {
 	// Key is that of the object in a plan, and Why says what has become of the object.
 	Key, Why string
@@ -101,23 +110,28 @@ func (w *DataWatch) ExpectNamedLosses(tb testing.TB, approved Approval) []Loss {
 	for _, loss := range losses {
 		if !loss.Named {
 			tb.Errorf("data is lost that the plan has not named: %s: %s. The plan has named %v.",
-				loss.Key, loss.Why, slices.Sorted(maps.Keys(approved.named)))
+				loss.Key, loss.Why, slices.Sorted(maps.Keys(approved.uids)))
 		}
 	}
 	return losses
 }
 
-// losses compares the data with that before the apply. A volume that is deleted with its claim is not
-// listed. Neither are ephemeral claims, claims that were never bound, data that was doomed before, and claims
-// that others have deleted.
+// losses compares the data with that before the apply. A volume that is deleted with its PVC is not listed. Neither
+// are ephemeral PVCs, PVCs that were never bound, data whose deletion was already certain, and PVCs that others
+// have deleted.
 func (w *DataWatch) losses(tb testing.TB, approved Approval) []Loss {
 	tb.Helper()
-	after := w.look(tb)
+	after := w.readData(tb)
 	log := w.requests(tb)
+
 	var losses []Loss
 	lost := map[string]bool{}
-	keys := slices.Concat(slices.Collect(maps.Keys(w.before)), slices.Collect(maps.Keys(after)), log.claims())
-	// The keys of volumes come first in this order, but their claims must be judged before them.
+	keys := slices.Concat(
+		slices.Collect(maps.Keys(w.before)),
+		slices.Collect(maps.Keys(after)),
+		log.createdOrDeletedPVCs(),
+	)
+	// The keys of volumes sort first. Go backward, because a volume is judged by what has become of its PVC.
 	slices.Sort(keys)
 	for _, key := range slices.Backward(slices.Compact(keys)) {
 		old, now := w.before[key], after[key]
@@ -125,39 +139,46 @@ func (w *DataWatch) losses(tb testing.TB, approved Approval) []Loss {
 		if why == "" {
 			continue
 		}
+
 		loss := Loss{Key: key, Why: why, Named: approved.covers(key, uid)}
 		lost[key] = true
 		if strings.HasPrefix(key, volumeKind+"/") {
-			if lost[old.partner] {
+			if lost[old.boundTo] {
 				continue
 			}
-			loss.Named = loss.Named || approved.covers(old.partner, "")
+			// A plan that names a PVC also approves the loss of its volume.
+			loss.Named = loss.Named || approved.covers(old.boundTo, "")
 		} else {
 			ephemeral := old.ephemeral || now.ephemeral || log.isEphemeral(key)
-			if ephemeral || log.blamesOthers(key, slices.Concat(old.owners, now.owners)) {
+			if ephemeral || log.isLostByOthers(key, slices.Concat(old.owners, now.owners)) {
 				continue
 			}
 		}
 		losses = append(losses, loss)
 	}
+
 	slices.Reverse(losses)
 	return losses
 }
 
-// whyLost says what has become of a claim or a volume; empty if no data is lost. uid is empty if the first look
-// has not seen the lost object.
-func (log requests) whyLost(key string, old, now datum) (why string, uid types.UID) {
-	existed := old.uid != "" && old.doom == ""
+// whyLost says what has become of a PVC or a volume; empty if no data is lost. old and now are its states before and
+// after the apply, and zero if it did not exist. uid is empty if the lost object is not the one of old.
+func (log requests) whyLost(key string, old, now dataState) (why string, uid types.UID) {
+	// Data whose deletion was certain before is not the apply's loss.
+	existed := old.uid != "" && old.deletionReason == ""
+
+	// The first three cases concern the object from before the apply. They come first, because only their UID can be
+	// compared with the approval. The last two concern a PVC that was not seen before, such as that of a new replica.
 	switch {
 	case existed && now.uid != old.uid && !old.unbound:
 		return "it was deleted", old.uid
-	case existed && now.uid == old.uid && now.doom != "" && !now.unbound:
-		return now.doom, old.uid
-	case existed && now.uid == old.uid && now.stranded && !old.stranded:
+	case existed && now.uid == old.uid && now.deletionReason != "" && !now.unbound:
+		return now.deletionReason, old.uid
+	case existed && now.uid == old.uid && now.ownersUnserved && !old.ownersUnserved:
 		return "the CRD of its owner was deleted", old.uid
-	case now.uid != old.uid && now.doom != "" && log.creation(key) >= 0:
-		return "it was created during the apply, and " + now.doom, ""
-	case log.deletesNew(key, old.uid != ""):
+	case now.uid != old.uid && now.deletionReason != "" && log.indexOfCreation(key) >= 0:
+		return "it was created during the apply, and " + now.deletionReason, ""
+	case log.deletesUnseen(key, old.uid != ""):
 		return "it was deleted before any plan could see it", ""
 	}
 	return "", ""
@@ -167,78 +188,92 @@ func (log requests) whyLost(key string, old, now datum) (why string, uid types.U
 func (w *DataWatch) requests(tb testing.TB) requests {
 	tb.Helper()
 	return w.audit.Writes(tb, func(write Write) bool {
-		foreign := write.Resource == claims.Resource && w.scope.PVCs != nil && !slices.Contains(w.scope.PVCs, write.Name)
+		ofOtherTest := write.Resource == pvcResource.Resource &&
+			w.scope.PVCs != nil && !slices.Contains(w.scope.PVCs, write.Name)
 		carriedOut := !write.DryRun && write.Code < 300
-		return carriedOut && w.scope.hasNamespace(write.Namespace) && !foreign
+		return carriedOut && w.scope.hasNamespace(write.Namespace) && !ofOtherTest
 	})
 }
 
-// requests are the writes during an apply. They show the claims that existed only in between, and who
-// has deleted a claim.
+// requests are the writes during an apply. They show the PVCs that existed only in between, and who
+// has deleted a PVC.
 type requests []Write
 
-// controller matches the user agents of the controllers of Kubernetes.
-var controller = regexp.MustCompile(`\) kubernetes/\S+/[-a-z]+$`)
+// controllerAgent matches the user agents of the controllers of Kubernetes.
+var controllerAgent = regexp.MustCompile(`\) kubernetes/\S+/[-a-z]+$`)
 
-func (w Write) isOn(claim string) bool {
-	return w.Resource == claims.Resource && claimKey(w.Namespace, w.Name) == claim
+func (w Write) isOnPVC(key string) bool {
+	return w.Resource == pvcResource.Resource && pvcKey(w.Namespace, w.Name) == key
 }
 
-// claims returns the keys of the claims that were created or deleted.
-func (log requests) claims() []string {
+// createdOrDeletedPVCs returns the keys of the PVCs that were created or deleted.
+func (log requests) createdOrDeletedPVCs() []string {
 	var keys []string
 	for _, write := range log {
-		if write.Resource == claims.Resource && (write.Verb == "delete" || write.Code == http.StatusCreated) {
-			keys = append(keys, claimKey(write.Namespace, write.Name))
+		if write.Resource == pvcResource.Resource && (write.Verb == "delete" || write.Code == http.StatusCreated) {
+			keys = append(keys, pvcKey(write.Namespace, write.Name))
 		}
 	}
 	return keys
 }
 
-// creation returns the index of the request that has created a claim, or -1.
-func (log requests) creation(key string) int {
-	return slices.IndexFunc(log, func(write Write) bool { return write.isOn(key) && write.Code == http.StatusCreated })
+// indexOfCreation returns the index of the request that has created a PVC, or -1.
+func (log requests) indexOfCreation(key string) int {
+	return slices.IndexFunc(log, func(write Write) bool {
+		return write.isOnPVC(key) && write.Code == http.StatusCreated
+	})
 }
 
-// deletesNew reports whether a claim was deleted that the first look has not seen. seen says whether
-// that look has found a claim with the same key.
-func (log requests) deletesNew(key string, seen bool) bool {
-	created := log.creation(key)
+// deletesUnseen reports whether the log deletes a PVC that the reading before the apply has not seen. seen says whether
+// that reading has found a PVC with the same key.
+func (log requests) deletesUnseen(key string, seen bool) bool {
+	created := log.indexOfCreation(key)
+	// Only the writes after the creation count. Without a creation, these are all writes.
 	return slices.ContainsFunc(log[created+1:], func(write Write) bool {
-		here := write.Resource == claims.Resource && strings.HasPrefix(key, claimKey(write.Namespace, ""))
-		all := write.Verb == "deletecollection" && here
-		deletes := write.Verb == "delete" && write.isOn(key)
-		deletesCreated := created >= 0 && (deletes || all)
-		providerDeletesUnseen := !seen && deletes && write.UserAgent == provider
+		inItsNamespace := write.Resource == pvcResource.Resource && strings.HasPrefix(key, pvcKey(write.Namespace, ""))
+		deletesAll := write.Verb == "deletecollection" && inItsNamespace
+		deletes := write.Verb == "delete" && write.isOnPVC(key)
+
+		deletesCreated := created >= 0 && (deletes || deletesAll)
+		// An older PVC is also unseen if Scope.Mentions lacks its namespace.
+		providerDeletesUnseen := !seen && deletes && write.UserAgent == providerAgent
 		return deletesCreated || providerDeletesUnseen
 	})
 }
 
+// isEphemeral reports whether Kubernetes has created a PVC during the apply, for an ephemeral volume of a pod.
 func (log requests) isEphemeral(key string) bool {
-	created := log.creation(key)
+	created := log.indexOfCreation(key)
 	return created >= 0 && strings.HasSuffix(log[created].UserAgent, "/ephemeral-volume-controller")
 }
 
-// blamesOthers reports whether the loss of a claim is the work of a test, a hook or an operator. They
-// were the first to delete the claim, its Namespace or its owner, or they alone have written its StatefulSet.
-func (log requests) blamesOthers(key string, owners []string) bool {
+// isLostByOthers reports whether the loss of a PVC is the work of a test, a hook or an operator. They
+// were the first to delete the PVC, its Namespace or its owner, or they alone have written its StatefulSet.
+func (log requests) isLostByOthers(key string, owners []string) bool {
 	parts := strings.Split(key, "/")
 	namespace := parts[1]
 	name := parts[2]
-	var theirSet, ourSet bool
+
+	var othersWroteSet, providerWroteSet bool
 	for _, write := range log {
-		// The kubelet sends the last request for each pod, whoever has deleted it.
-		if write.Namespace != namespace || controller.MatchString(write.UserAgent) || write.Resource == pods.Resource {
+		// Controllers only carry out what somebody else has asked for. And the kubelet sends the last request for each
+		// pod, whoever has deleted it.
+		if write.Namespace != namespace || controllerAgent.MatchString(write.UserAgent) ||
+			write.Resource == pods.Resource {
 			continue
 		}
-		ours := write.UserAgent == provider
-		set := strings.TrimSuffix(write.Resource, "/scale") == "statefulsets.apps" && isClaimOf(name, write.Name)
-		dataOwner := set || write.Resource == namespaces.Resource || slices.Contains(owners, write.Name)
-		if write.Verb == "delete" && (dataOwner || write.isOn(key)) {
-			return !ours
+
+		byProvider := write.UserAgent == providerAgent
+		onItsStatefulSet := strings.TrimSuffix(write.Resource, "/scale") == "statefulsets.apps" &&
+			isPVCOf(name, write.Name)
+		onItsOwner := onItsStatefulSet || write.Resource == namespaces.Resource || slices.Contains(owners, write.Name)
+		if write.Verb == "delete" && (onItsOwner || write.isOnPVC(key)) {
+			return !byProvider
 		}
-		theirSet = theirSet || (set && !ours)
-		ourSet = ourSet || (set && ours)
+
+		// Without a deletion, a scale-down has caused the loss.
+		othersWroteSet = othersWroteSet || (onItsStatefulSet && !byProvider)
+		providerWroteSet = providerWroteSet || (onItsStatefulSet && byProvider)
 	}
-	return theirSet && !ourSet
+	return othersWroteSet && !providerWroteSet
 }

@@ -48,7 +48,7 @@ func TestNamed(t *testing.T) {
 		"the changes are no warning":   {"  - \"" + claim + "\" = \"deleted\"\n " + claim + "\n", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(test.want, slices.Sorted(maps.Keys(NamedLosses(test.printed).named))); diff != "" {
+			if diff := cmp.Diff(test.want, slices.Sorted(maps.Keys(NamedLosses(test.printed).uids))); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -79,7 +79,7 @@ func (a actor) must(err error) {
 }
 
 func (a actor) at(resource schema.GroupVersionResource) dynamic.ResourceInterface {
-	if resource == volumes || resource == namespaces || resource == definitions {
+	if resource == volumeResource || resource == namespaces || resource == definitions {
 		return a.client.Resource(resource)
 	}
 	return a.client.Resource(resource).Namespace(a.namespace)
@@ -127,14 +127,14 @@ const (
 func (a actor) claim(metadata string) string {
 	a.Helper()
 	claim := a.create("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, " + metadata + "}, spec: " + claimSpec + "}")
-	a.await(claims, "data", "status.phase", "Bound")
+	a.await(pvcResource, "data", "status.phase", "Bound")
 	return "pvc-" + string(claim.GetUID())
 }
 
 func (a actor) dropClaim() {
 	a.Helper()
-	a.delete(claims, "data", background)
-	a.await(claims, "data", "kind", "<nil>")
+	a.delete(pvcResource, "data", background)
+	a.await(pvcResource, "data", "kind", "<nil>")
 }
 
 // set creates the StatefulSet "db" with two replicas and a retention policy.
@@ -157,7 +157,7 @@ func (a actor) ephemeralPod() {
 	a.await(schema.GroupVersionResource{Version: "v1", Resource: "serviceaccounts"}, "default", "kind", "ServiceAccount")
 	a.create(`{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: c}],
   volumes: [{name: scratch, ephemeral: {volumeClaimTemplate: {spec: ` + claimSpec + `}}}]}}`)
-	a.await(claims, "p-scratch", "status.phase", "Bound")
+	a.await(pvcResource, "p-scratch", "status.phase", "Bound")
 }
 
 var definitions = schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
@@ -203,12 +203,12 @@ type scene struct {
 
 func (s *scene) retainedVolume() {
 	s.volume = s.others.claim("")
-	s.others.patch(volumes, s.volume, `{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}`)
+	s.others.patch(volumeResource, s.volume, `{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}`)
 	s.others.dropClaim()
 }
 
 func (s *scene) reclaim() {
-	s.we.patch(volumes, s.volume, `{"spec": {"persistentVolumeReclaimPolicy": "Delete"}}`)
+	s.we.patch(volumeResource, s.volume, `{"spec": {"persistentVolumeReclaimPolicy": "Delete"}}`)
 }
 
 func TestDataWatch(t *testing.T) {
@@ -217,7 +217,7 @@ func TestDataWatch(t *testing.T) {
 	nothing := func(*scene) {}
 	claim := func(s *scene) { s.we.claim("") }
 	set := func(policy string) func(*scene) { return func(s *scene) { s.we.set(policy) } }
-	deleteClaim := func(s *scene) { s.we.delete(claims, "data", background) }
+	deleteClaim := func(s *scene) { s.we.delete(pvcResource, "data", background) }
 	deleteNamespace := func(s *scene) { s.we.delete(namespaces, s.we.namespace, background) }
 	customOwner := func(s *scene) { s.others.customOwner() }
 	deleteOwner := func(s *scene) { s.we.delete(s.we.caches(), "cache", background) }
@@ -245,7 +245,7 @@ func TestDataWatch(t *testing.T) {
 		"a Namespace covers its claims": {claim, deleteNamespace, "Namespace/NS", nil},
 		"a claim is newer than the plan": {func(s *scene) {
 			claim(s)
-			approved := Approve(s.we.T, Kubeconfig(s.we.T), lossWarning+" "+claimKey(s.we.namespace, "data"))
+			approved := Approve(s.we.T, Kubeconfig(s.we.T), lossWarning+" "+pvcKey(s.we.namespace, "data"))
 			s.approved = &approved
 			s.others.dropClaim()
 			s.others.claim("")
@@ -274,7 +274,7 @@ func TestDataWatch(t *testing.T) {
 			s.others.scale(3)
 			s.we.await(statefulSets, "db", "status.readyReplicas", "3")
 			s.we.scale(2)
-			s.we.await(claims, "data-db-2", "kind", "<nil>")
+			s.we.await(pvcResource, "data-db-2", "kind", "<nil>")
 		}, "", []string{"PersistentVolumeClaim/NS/data-db-2"}},
 		"a claim without a pod outlives a new policy": {func(s *scene) {
 			s.we.set("")
@@ -285,7 +285,7 @@ func TestDataWatch(t *testing.T) {
 		}, "", nil},
 		"a claim was doomed before": {
 			func(s *scene) { s.we.set("whenScaled: Delete"); s.we.scale(1) },
-			func(s *scene) { s.we.await(claims, "data-db-1", "kind", "<nil>") }, "", nil,
+			func(s *scene) { s.we.await(pvcResource, "data-db-1", "kind", "<nil>") }, "", nil,
 		},
 		"others delete a claim":        {claim, func(s *scene) { s.others.dropClaim() }, "", nil},
 		"others scale down":            {set("whenScaled: Delete"), func(s *scene) { s.others.scale(0) }, "", nil},
@@ -297,13 +297,13 @@ func TestDataWatch(t *testing.T) {
 		"an ephemeral claim exists only meanwhile": {nothing, func(s *scene) {
 			s.we.ephemeralPod()
 			s.we.delete(pods, "p", background)
-			s.we.await(claims, "p-scratch", "kind", "<nil>")
+			s.we.await(pvcResource, "p-scratch", "kind", "<nil>")
 		}, "", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			namespace := fmt.Sprintf("watch-%08x", rand.Uint32())
-			s := &scene{we: newActor(t, provider, namespace), others: newActor(t, "kubectl", namespace), volume: "none"}
+			s := &scene{we: newActor(t, providerAgent, namespace), others: newActor(t, "kubectl", namespace), volume: "none"}
 			s.others.create("{apiVersion: v1, kind: Namespace, metadata: {name: " + namespace + "}}")
 			t.Cleanup(func() { Vacate(t, s.others.client, namespace) })
 			test.before(s)

@@ -23,36 +23,37 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-const claimKind, volumeKind = "PersistentVolumeClaim", "PersistentVolume"
+const pvcKind, volumeKind = "PersistentVolumeClaim", "PersistentVolume"
 
 var (
-	claims       = corev1.SchemeGroupVersion.WithResource("persistentvolumeclaims")
-	volumes      = corev1.SchemeGroupVersion.WithResource("persistentvolumes")
-	namespaces   = corev1.SchemeGroupVersion.WithResource("namespaces")
-	pods         = corev1.SchemeGroupVersion.WithResource("pods")
-	statefulSets = appsv1.SchemeGroupVersion.WithResource("statefulsets")
+	pvcResource    = corev1.SchemeGroupVersion.WithResource("persistentvolumeclaims")
+	volumeResource = corev1.SchemeGroupVersion.WithResource("persistentvolumes")
+	namespaces     = corev1.SchemeGroupVersion.WithResource("namespaces")
+	pods           = corev1.SchemeGroupVersion.WithResource("pods")
+	statefulSets   = appsv1.SchemeGroupVersion.WithResource("statefulsets")
 )
 
-// datum is a claim or a volume at one moment.
-type datum struct {
+// dataState is a PVC or a volume at one moment.
+type dataState struct {
 	uid types.UID
-	// doom says why Kubernetes deletes the object without a further request; empty if it stays.
-	doom string
-	// partner is the key of the claim of a volume, or the name of the volume of a claim.
-	partner string
+	// deletionReason says why Kubernetes deletes the object without a further request; empty if it stays.
+	deletionReason string
+	// boundTo is the key of the PVC of a volume, or the name of the volume of a PVC.
+	boundTo string
 	// owners are the names in the owner references.
-	owners    []string
+	owners []string
+	// ephemeral means that a PVC is a generic ephemeral volume of a pod, and so is meant to be deleted with it.
 	ephemeral bool
-	// unbound means that a claim has never had a volume, and so holds no data.
+	// unbound means that a PVC has never had a volume, and so holds no data.
 	unbound bool
-	// stranded means that the cluster serves the kind of none of the owners. Kubernetes collects such a claim at
+	// ownersUnserved means that the cluster serves the kind of none of the owners. Kubernetes collects such a PVC at
 	// the latest when the kind returns.
-	stranded bool
+	ownersUnserved bool
 }
 
 // reader reads a cluster as its administrator.
 //
-// Controllers delete data after the request that causes it. It predicts what they will do, so
+// Controllers delete data some time after the request that causes it. The reader predicts what they will do, so
 // that no test has to wait for them. It shares no code with the provider, whose predictions it checks.
 type reader struct {
 	ctx context.Context
@@ -67,6 +68,7 @@ type connection struct {
 // clients caches the connections by kubeconfig.
 var clients sync.Map
 
+// readerOf returns a reader for a cluster. It also works in a test's cleanup, when the test's context has ended.
 func readerOf(tb testing.TB, kubeconfig string) reader {
 	tb.Helper()
 	client, ok := clients.Load(kubeconfig)
@@ -92,6 +94,7 @@ func (r reader) get(resource schema.GroupVersionResource, namespace, name string
 	return obj, err
 }
 
+// uid returns the UID of an object; empty if it does not exist.
 func (r reader) uid(resource schema.GroupVersionResource, namespace, name string) (types.UID, error) {
 	obj, err := r.get(resource, namespace, name)
 	if obj == nil {
@@ -100,80 +103,93 @@ func (r reader) uid(resource schema.GroupVersionResource, namespace, name string
 	return obj.GetUID(), nil
 }
 
-// claimsIn returns the claims of a namespace by key. If names are given, it reads only those claims.
-func (r reader) claimsIn(namespace string, names []string) (map[string]datum, error) {
+// readPVCs returns the PVCs of a namespace by key. If names are given, it reads only those PVCs.
+func (r reader) readPVCs(namespace string, names []string) (map[string]dataState, error) {
 	if names == nil {
-		list, err := r.client.Resource(claims).Namespace(namespace).List(r.ctx, metav1.ListOptions{})
+		list, err := r.client.Resource(pvcResource).Namespace(namespace).List(r.ctx, metav1.ListOptions{})
 		if err != nil {
 			return nil, err
 		}
-		for _, claim := range list.Items {
-			names = append(names, claim.GetName())
+		for _, pvc := range list.Items {
+			names = append(names, pvc.GetName())
 		}
 	}
 	if len(names) == 0 {
+		// Most tests have no PVCs, and need none of the requests below.
 		return nil, nil
 	}
-	// The order of the reads matters: a pod becomes the owner of its claims before it is deleted.
-	condemned, err := r.condemned(namespace)
+
+	// The order of the reads matters: a pod becomes the owner of its PVCs before it is deleted.
+	scaledAway, err := r.pvcsLostByScaleDown(namespace)
 	if err != nil {
 		return nil, err
 	}
-	home, err := r.get(namespaces, "", namespace)
+	liveNamespace, err := r.get(namespaces, "", namespace)
 	if err != nil {
 		return nil, err
 	}
-	found := map[string]datum{}
+
+	found := map[string]dataState{}
 	for _, name := range names {
-		claim, doom, err := r.collected(claims, namespace, name, 0)
+		pvc, deletionReason, err := r.getWithDeletionReason(pvcResource, namespace, name, 0)
 		if err != nil {
 			return nil, err
 		}
-		if claim == nil {
+		if pvc == nil {
 			continue
 		}
-		d, err := r.describe(claim, doom)
+
+		d, err := r.describePVC(pvc, deletionReason)
 		if err != nil {
 			return nil, err
 		}
+
+		// A Namespace takes all its PVCs along, so that reason replaces any other.
 		switch {
-		case home == nil || home.GetDeletionTimestamp() != nil:
-			d.doom = "its Namespace is being deleted"
-		case d.doom == "" && condemned[name]:
-			d.doom = "it is beyond the replicas of a StatefulSet with whenScaled: Delete"
+		case liveNamespace == nil || liveNamespace.GetDeletionTimestamp() != nil:
+			d.deletionReason = "its Namespace is being deleted"
+		case d.deletionReason == "" && scaledAway[name]:
+			d.deletionReason = "it is beyond the replicas of a StatefulSet with whenScaled: Delete"
 		}
-		found[claimKey(namespace, name)] = d
+		found[pvcKey(namespace, name)] = d
 	}
 	return found, nil
 }
 
-// describe returns what a claim and its owner references say.
-func (r reader) describe(claim *unstructured.Unstructured, doom string) (datum, error) {
-	d := datum{uid: claim.GetUID(), doom: doom, stranded: len(claim.GetOwnerReferences()) > 0}
-	d.partner, _, _ = unstructured.NestedString(claim.Object, "spec", "volumeName")
-	d.unbound = d.partner == ""
-	for _, owner := range claim.GetOwnerReferences() {
+// describePVC returns what a PVC and its owner references say.
+func (r reader) describePVC(pvc *unstructured.Unstructured, deletionReason string) (dataState, error) {
+	d := dataState{
+		uid:            pvc.GetUID(),
+		deletionReason: deletionReason,
+		ownersUnserved: len(pvc.GetOwnerReferences()) > 0,
+	}
+	d.boundTo, _, _ = unstructured.NestedString(pvc.Object, "spec", "volumeName")
+	d.unbound = d.boundTo == ""
+
+	for _, owner := range pvc.GetOwnerReferences() {
 		served, err := r.typeOf(owner)
 		if err != nil {
 			return d, err
 		}
 		d.owners = append(d.owners, owner.Name)
-		d.stranded = d.stranded && served == nil
-		namedAfterPod := owner.Kind == "Pod" && strings.HasPrefix(claim.GetName(), owner.Name+"-")
+		d.ownersUnserved = d.ownersUnserved && served == nil
+		// Kubernetes names the PVC of an ephemeral volume POD-VOLUME. A pod can also own the PVC of a StatefulSet.
+		namedAfterPod := owner.Kind == "Pod" && strings.HasPrefix(pvc.GetName(), owner.Name+"-")
 		d.ephemeral = d.ephemeral || namedAfterPod
 	}
 	return d, nil
 }
 
-func claimKey(namespace, name string) string { return claimKind + "/" + namespace + "/" + name }
+func pvcKey(namespace, name string) string { return pvcKind + "/" + namespace + "/" + name }
 
-// condemned returns the names of the claims that StatefulSets delete because they scale down. The
-// controller only does that together with a pod, so the claims of an earlier scale-down stay.
-func (r reader) condemned(namespace string) (map[string]bool, error) {
+// pvcsLostByScaleDown returns the names of the PVCs that StatefulSets delete because they scale down. The
+// controller only does that together with a pod, so the PVCs of an earlier scale-down stay.
+func (r reader) pvcsLostByScaleDown(namespace string) (map[string]bool, error) {
 	sets, err := r.client.Resource(statefulSets).Namespace(namespace).List(r.ctx, metav1.ListOptions{})
 	if err != nil {
 		return nil, err
 	}
+
 	names := map[string]bool{}
 	for _, item := range sets.Items {
 		var set appsv1.StatefulSet
@@ -183,8 +199,10 @@ func (r reader) condemned(namespace string) (map[string]bool, error) {
 		policy := set.Spec.PersistentVolumeClaimRetentionPolicy
 		deletesWhenScaled := policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 		if !deletesWhenScaled || set.DeletionTimestamp != nil {
+			// A StatefulSet that is being deleted no longer scales. Its owner references decide about its PVCs.
 			continue
 		}
+
 		first := 0
 		if set.Spec.Ordinals != nil {
 			first = int(set.Spec.Ordinals.Start)
@@ -194,9 +212,11 @@ func (r reader) condemned(namespace string) (map[string]bool, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		for _, pod := range running.Items {
 			ordinal, err := strconv.Atoi(strings.TrimPrefix(pod.GetName(), set.Name+"-"))
 			if err != nil {
+				// The selector also matches a pod of something else.
 				continue
 			}
 			withinReplicas := ordinal >= first && ordinal < first+int(*set.Spec.Replicas)
@@ -211,18 +231,18 @@ func (r reader) condemned(namespace string) (map[string]bool, error) {
 	return names, nil
 }
 
-// isClaimOf reports whether a claim has a name that a StatefulSet gives to its claims.
-func isClaimOf(claim, set string) bool {
-	stem := strings.TrimRight(claim, "0123456789")
-	return stem != claim && strings.HasSuffix(stem, "-"+set+"-")
+// isPVCOf reports whether a PVC has a name that a StatefulSet gives to its PVCs: TEMPLATE-SET-ORDINAL.
+func isPVCOf(pvc, set string) bool {
+	stem := strings.TrimRight(pvc, "0123456789")
+	return stem != pvc && strings.HasSuffix(stem, "-"+set+"-")
 }
 
 // longestChain ends the search for owners, which can form a cycle.
 const longestChain = 8
 
-// collected reads an object, and says why it is deleted or will be deleted as garbage. The reason is
-// empty if the object stays.
-func (r reader) collected(
+// getWithDeletionReason reads an object, and says why it is being deleted or will be collected as garbage. The reason
+// is empty if the object stays, and the object is nil if it does not exist. depth counts the owners followed so far.
+func (r reader) getWithDeletionReason(
 	resource schema.GroupVersionResource, namespace, name string, depth int,
 ) (*unstructured.Unstructured, string, error) {
 	obj, err := r.get(resource, namespace, name)
@@ -230,16 +250,19 @@ func (r reader) collected(
 		if obj.GetDeletionTimestamp() != nil {
 			return obj, "it is being deleted", nil
 		}
+
 		owners := obj.GetOwnerReferences()
 		if len(owners) == 0 || depth == longestChain {
 			return obj, "", nil
 		}
 		for _, owner := range owners {
-			if holds, err := r.holds(owner, namespace, depth+1); holds || err != nil {
+			if keeps, err := r.keepsDependent(owner, namespace, depth+1); keeps || err != nil {
 				return obj, "", err
 			}
 		}
-		// An owner that orphans its dependents removes their references before it disappears.
+
+		// No owner keeps the object. But an owner that orphans its dependents removes their references before it
+		// disappears. So read the object again, and start over if its references have changed.
 		obj, err = r.get(resource, namespace, name)
 		if obj != nil && reflect.DeepEqual(owners, obj.GetOwnerReferences()) {
 			return obj, "its owner " + owners[0].Kind + " " + owners[0].Name + " is deleted", nil
@@ -248,22 +271,26 @@ func (r reader) collected(
 	return nil, "", err
 }
 
-// holds reports whether an owner reference keeps an object of a namespace from being collected.
-func (r reader) holds(owner metav1.OwnerReference, namespace string, depth int) (bool, error) {
+// keepsDependent reports whether an owner keeps its dependent in a namespace from being collected as garbage.
+func (r reader) keepsDependent(owner metav1.OwnerReference, namespace string, depth int) (bool, error) {
 	served, err := r.typeOf(owner)
 	if served == nil {
 		// The garbage collector leaves an object alone if it does not know the type of its owner.
 		return true, err
 	}
+
 	if !served.Namespaced {
 		namespace = ""
 	}
 	resource := schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).GroupVersion().WithResource(served.Name)
-	live, doom, err := r.collected(resource, namespace, owner.Name, depth)
+	live, deletionReason, err := r.getWithDeletionReason(resource, namespace, owner.Name, depth)
 	if live == nil || live.GetUID() != owner.UID {
+		// The owner is gone, even if a new object has its name.
 		return false, err
 	}
-	return doom == "" || slices.Contains(live.GetFinalizers(), metav1.FinalizerOrphanDependents), err
+
+	// An owner that is deleted with the propagation policy Orphan leaves its dependents.
+	return deletionReason == "" || slices.Contains(live.GetFinalizers(), metav1.FinalizerOrphanDependents), err
 }
 
 // typeOf returns the type of an owner; nil if the cluster does not serve it. The plural of a custom kind
@@ -275,6 +302,8 @@ func (r reader) typeOf(owner metav1.OwnerReference) (*metav1.APIResource, error)
 	} else if err != nil {
 		return nil, err
 	}
+
+	// A subresource, such as "statefulsets/status", can have the same kind.
 	for i, served := range list.APIResources {
 		if served.Kind == owner.Kind && !strings.Contains(served.Name, "/") {
 			return &list.APIResources[i], nil
@@ -283,10 +312,10 @@ func (r reader) typeOf(owner metav1.OwnerReference) (*metav1.APIResource, error)
 	return nil, nil
 }
 
-// volume reads a volume. known are the claims that were read before it. ok is false if the volume does
-// not exist.
-func (r reader) volume(name string, known map[string]datum) (d datum, ok bool, err error) {
-	live, doom, err := r.collected(volumes, "", name, 0)
+// readVolume reads a PersistentVolume, and predicts whether it is deleted. knownPVCs are the PVCs that were read before
+// it, by key. ok is false if the volume does not exist.
+func (r reader) readVolume(name string, knownPVCs map[string]dataState) (d dataState, ok bool, err error) {
+	live, deletionReason, err := r.getWithDeletionReason(volumeResource, "", name, 0)
 	if live == nil {
 		return d, false, err
 	}
@@ -294,22 +323,27 @@ func (r reader) volume(name string, known map[string]datum) (d datum, ok bool, e
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, &volume); err != nil {
 		return d, false, err
 	}
-	d = datum{uid: volume.UID, doom: doom}
+
+	d = dataState{uid: volume.UID, deletionReason: deletionReason}
 	ref := volume.Spec.ClaimRef
 	if ref == nil || ref.UID == "" {
+		// The volume is not bound. A reference without a UID only reserves it for a PVC.
 		return d, true, nil
 	}
-	d.partner = claimKey(ref.Namespace, ref.Name)
-	if d.doom != "" || volume.Spec.PersistentVolumeReclaimPolicy != corev1.PersistentVolumeReclaimDelete {
+	d.boundTo = pvcKey(ref.Namespace, ref.Name)
+	if d.deletionReason != "" || volume.Spec.PersistentVolumeReclaimPolicy != corev1.PersistentVolumeReclaimDelete {
+		// The volume is deleted anyway, or it outlives its PVC.
 		return d, true, nil
 	}
-	claim := known[d.partner]
-	if claim.uid != ref.UID {
-		claim.doom = ""
-		claim.uid, err = r.uid(claims, ref.Namespace, ref.Name)
+
+	pvc := knownPVCs[d.boundTo]
+	if pvc.uid != ref.UID {
+		// The PVC is gone, outside of the test's scope, or newer than knownPVCs. Ask the cluster whether it exists.
+		pvc.deletionReason = ""
+		pvc.uid, err = r.uid(pvcResource, ref.Namespace, ref.Name)
 	}
-	if claim.uid != ref.UID || claim.doom != "" {
-		d.doom = "its claim is deleted, and its reclaim policy is Delete"
+	if pvc.uid != ref.UID || pvc.deletionReason != "" {
+		d.deletionReason = "its claim is deleted, and its reclaim policy is Delete"
 	}
 	return d, true, err
 }

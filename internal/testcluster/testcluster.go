@@ -90,6 +90,7 @@ func start() (*running, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c := &running{cmd: exec.Command(program, "start"), ended: make(chan struct{})}
 	// The cluster must not inherit the descriptors of this process, because go test waits until
 	// they are closed.
@@ -104,11 +105,13 @@ func start() (*running, error) {
 		_ = writer.Close()
 		close(c.ended)
 	}()
+
 	c.kubeconfig, err = awaitReady(reader)
 	if err != nil {
 		_ = c.stop() // the first error is more useful
 		return nil, fmt.Errorf("start the test cluster: %w\n%s", err, c.stderr.Bytes())
 	}
+
 	// Wait only returns after all output was read.
 	go io.Copy(io.Discard, reader) //nolint:errcheck // nothing can fail
 	return c, nil
@@ -134,6 +137,7 @@ func (c *running) stop() error {
 	if err := c.cmd.Process.Signal(syscall.SIGTERM); err != nil && !errors.Is(err, os.ErrProcessDone) {
 		return fmt.Errorf("stop the test cluster: %w", err)
 	}
+
 	select {
 	case <-c.ended:
 	case <-time.After(30 * time.Second):
@@ -141,6 +145,7 @@ func (c *running) stop() error {
 		<-c.ended
 		return errors.New("stop the test cluster: it did not end within 30s and was killed")
 	}
+
 	if !c.cmd.ProcessState.Success() {
 		return fmt.Errorf("the test cluster has failed: %s", c.stderr.Bytes())
 	}
@@ -152,6 +157,7 @@ func binary() (string, error) {
 	if path := os.Getenv(BinaryEnv); path != "" {
 		return path, nil
 	}
+
 	root, err := repositoryRoot()
 	if err != nil {
 		return "", err

@@ -59,6 +59,7 @@ func Versions(t testing.TB) string {
 	return versions.need(t)
 }
 
+// need returns the folder of a data set. Without it, the test is skipped, or fails if the variable names the folder.
 func (d dataSet) need(t testing.TB) string {
 	t.Helper()
 	path, err := d.find()
@@ -71,9 +72,12 @@ func (d dataSet) need(t testing.TB) string {
 	return path
 }
 
+// find returns the absolute path of a data set. The error is [fs.ErrNotExist] if the folder does not exist.
 func (d dataSet) find() (string, error) {
-	// Go's cache of test results ignores files outside the module. It notes this variable, which differs in each run of scripts/test.
+	// Go's cache of test results ignores files outside the module, but notes the variables that a test reads. This one
+	// differs in each run of scripts/test, so that no result outlasts a change of the data.
 	_, _ = os.LookupEnv("COMPONENT_TEST_RUN")
+
 	path := os.Getenv(d.variable)
 	if path == "" {
 		root, err := repository()
@@ -85,6 +89,7 @@ func (d dataSet) find() (string, error) {
 			path = filepath.Join(root, "..", "shared", d.name)
 		}
 	}
+
 	path, err := filepath.Abs(path)
 	if err != nil {
 		return "", err

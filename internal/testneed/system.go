@@ -22,6 +22,7 @@ func Symlink(tb testing.TB, target, name string) {
 		// Wine reports success, but creates nothing.
 		_, err = os.Readlink(name)
 	}
+
 	if err != nil {
 		Unix(tb, "this user cannot create symbolic links")
 		tb.Fatal(err)

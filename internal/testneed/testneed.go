@@ -66,8 +66,8 @@ func Missing(tb testing.TB, reason string) {
 	tb.Skip(reason)
 }
 
-// Seeds returns the seeds of a random test. Every run has the fixed ones, so that its result depends
-// only on the code. The long run adds new ones, up to a total of long. COMPONENT_TEST_SEED selects one seed.
+// Seeds returns the seeds of a random test. Every run has the fixed ones, so that its result depends only on the code.
+// The long run adds new ones, until there are as many as long says. COMPONENT_TEST_SEED selects one seed instead.
 func Seeds(long int, fixed ...uint64) []uint64 {
 	if given, err := strconv.ParseUint(os.Getenv(seedEnv), 10, 64); err == nil {
 		return []uint64{given}

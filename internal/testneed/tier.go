@@ -41,6 +41,7 @@ var tiers sync.Map
 // first call of a top-level test.
 func In(tb testing.TB, own ...Tier) {
 	tb.Helper()
+	// If Acceptance or another call of In came first, the test already has an entry with other tiers.
 	known, _ := tiers.LoadOrStore(topLevel(tb), own)
 	if tb.Name() != topLevel(tb) || !slices.Equal(known.([]Tier), own) {
 		tb.Fatal("testneed.In must be the first call of a top-level test")
@@ -50,8 +51,10 @@ func In(tb testing.TB, own ...Tier) {
 
 // isSelected reports whether this run wants the acceptance test.
 func isSelected(tb testing.TB) bool {
+	// Store the empty entry, so that a later call of In fails.
 	known, _ := tiers.LoadOrStore(topLevel(tb), []Tier(nil))
 	own := known.([]Tier)
+
 	for name := range strings.SplitSeq(os.Getenv(tierEnv), ",") {
 		tier := Tier(name)
 		selectsAll := tier == ""
@@ -63,6 +66,7 @@ func isSelected(tb testing.TB) bool {
 	return false
 }
 
+// topLevel returns the name of a test without those of its subtests.
 func topLevel(tb testing.TB) string {
 	name, _, _ := strings.Cut(tb.Name(), "/")
 	return name

@@ -68,7 +68,9 @@ func (c Change) Keys() []string {
 
 // Postponed returns the sorted keys of the objects that leave the component now, but stay while pods may read them.
 func (c Change) Postponed() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(c.Entries)), func(key string) bool { return !ParseEntry(c.Entries[key]).Verb.Postpones() })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(c.Entries)), func(key string) bool {
+		return !ParseEntry(c.Entries[key]).Verb.Postpones()
+	})
 }
 
 // states is one object before and after the apply, with its secrets covered. A side is nil if the object
@@ -81,7 +83,12 @@ type states struct {
 
 func (c Change) statesOf(key string) states {
 	privacy := c.Privacy(key)
-	return states{key, privacy.Cover(jsonvalue.Object(c.Before[key])), privacy.Cover(jsonvalue.Object(c.After[key])), privacy.NoValues}
+	return states{
+		key:      key,
+		before:   privacy.Cover(jsonvalue.Object(c.Before[key])),
+		after:    privacy.Cover(jsonvalue.Object(c.After[key])),
+		noValues: privacy.NoValues,
+	}
 }
 
 // verb says what happens to a part of the object, without its values.

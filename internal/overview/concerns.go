@@ -47,7 +47,8 @@ func (c Change) Concerns(generated Generated) []Concern {
 	}
 	data := slices.DeleteFunc(slices.Clone(c.Deleted), func(key string) bool { return !holdsData(key) })
 	add(RiskData, "deletes the data of ", c.names(data))
-	add(RiskDeletion, "deletes ", c.names(slices.DeleteFunc(slices.Concat(c.deletedByClass()...), holdsData)))
+	withoutData := slices.DeleteFunc(slices.Concat(c.deletedByClass()...), holdsData)
+	add(RiskDeletion, "deletes ", c.names(withoutData))
 	add(RiskDeletion, "recreates ", c.names(c.recreated(Recreated)))
 	if versions := all.types.unserved.keys; len(versions) > 0 {
 		text := strings.Join(versions, ", ") + phrase.Plural(len(versions), " is", " are") + " no longer served"
@@ -78,7 +79,8 @@ func (c Change) Concerns(generated Generated) []Concern {
 
 // holdsData reports whether Kubernetes deletes data together with an object.
 func holdsData(key string) bool {
-	return isCRD(key) || slices.Contains([]string{"PersistentVolumeClaim", "PersistentVolume", "Namespace"}, groupKindOf(key))
+	kinds := []string{"PersistentVolumeClaim", "PersistentVolume", "Namespace"}
+	return isCRD(key) || slices.Contains(kinds, groupKindOf(key))
 }
 
 // recreated returns the objects with a verb. A hook that only runs again does not count.
@@ -110,7 +112,8 @@ func (c Change) OnlyRunsAgain(key string) bool {
 
 // newRights returns the most powerful grant that a role or a binding gains.
 func (c Change) newRights(all []Permissions) []string {
-	for _, p := range slices.SortedStableFunc(slices.Values(all), func(a, b Permissions) int { return cmp.Compare(a.rank(), b.rank()) }) {
+	byRank := func(a, b Permissions) int { return cmp.Compare(a.rank(), b.rank()) }
+	for _, p := range slices.SortedStableFunc(slices.Values(all), byRank) {
 		switch {
 		case len(p.gained) > 0:
 			return []string{p.gained[0].text}

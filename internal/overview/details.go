@@ -72,7 +72,8 @@ const continuation = "…"
 
 // continuationOf returns how the next line begins if it has the rest of a line.
 func continuationOf(line string) string {
-	return strings.Repeat(" ", min(len(line)-len(strings.TrimLeft(line, " ")), LineLimit/4)+4) + continuation
+	indent := len(line) - len(strings.TrimLeft(line, " "))
+	return strings.Repeat(" ", min(indent, LineLimit/4)+4) + continuation
 }
 
 // Wrap breaks a line that exceeds [LineLimit], before a space if there is one.

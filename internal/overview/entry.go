@@ -65,10 +65,23 @@ const (
 
 // actions has the words with which a plan announces each verb of an apply.
 var actions = map[Verb]string{
-	Created: "create", Adopted: "adopt", Updated: "update", Recreated: "recreate", RanAgain: "run again", AppliedAgain: "apply again",
-	Patched: "patch", TakenOver: "take over", UpdatedOrRecreated: "update or recreate", CreatedIfAbsent: "create if absent",
-	KeptForPods: "keep for now", KeptAndTakenOver: "keep for now", UsedAgain: "use again",
-	NotRun: "skip", WaitedFor: "wait for", KeptAbsent: "keep absent", Imported: "import",
+	Created:            "create",
+	Adopted:            "adopt",
+	Updated:            "update",
+	Recreated:          "recreate",
+	RanAgain:           "run again",
+	AppliedAgain:       "apply again",
+	Patched:            "patch",
+	TakenOver:          "take over",
+	UpdatedOrRecreated: "update or recreate",
+	CreatedIfAbsent:    "create if absent",
+	KeptForPods:        "keep for now",
+	KeptAndTakenOver:   "keep for now",
+	UsedAgain:          "use again",
+	NotRun:             "skip",
+	WaitedFor:          "wait for",
+	KeptAbsent:         "keep absent",
+	Imported:           "import",
 }
 
 // Action returns the words that follow "1 to", such as "update". It is empty for what a refresh finds.
@@ -122,5 +135,11 @@ var entryForm = regexp.MustCompile(`(?s)^(.*?)(?: \((\d+)\))?(?:: (.*?))?(?:; (r
 func ParseEntry(text string) Entry {
 	parts := entryForm.FindStringSubmatch(text)
 	apply, _ := strconv.ParseInt(parts[2], 10, 64) // It is 0 without a number.
-	return Entry{Verb: Verb(parts[1]), Apply: apply, Fields: parts[3], Restart: Restart(slices.Index(restartWords, parts[4])), Pods: parts[5]}
+	return Entry{
+		Verb:    Verb(parts[1]),
+		Apply:   apply,
+		Fields:  parts[3],
+		Restart: Restart(slices.Index(restartWords, parts[4])),
+		Pods:    parts[5],
+	}
 }

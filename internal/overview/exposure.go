@@ -63,7 +63,8 @@ func (e exposure) service() string {
 	from := e.serviceType(e.before)
 	to := e.serviceType(e.after)
 	change, differs := diff.Between(from, to)
-	if !differs || from != nil && isIgnored(to) {
+	keepsType := !differs || (from != nil && isIgnored(to))
+	if keepsType {
 		if ranges := e.difference(e.sourceRanges); ranges != "" && mayBalance(to) {
 			return "source ranges " + ranges
 		}
@@ -195,7 +196,8 @@ func onlyIn(list, other []any) []string {
 	var texts []string
 	for _, item := range list {
 		if text := plain(item); !known[plain(diff.Reveal(item))] && !printed[text] {
-			texts, printed[text] = append(texts, text), true
+			texts = append(texts, text)
+			printed[text] = true
 		}
 	}
 	return texts

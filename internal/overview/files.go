@@ -33,7 +33,9 @@ func OfFiles(before, after map[string]string) []string {
 		names         []string
 		describe      func(name string) string
 	}{
-		{"Changed:", "change", changed, func(name string) string { return changedLines(linesOf(before[name]), linesOf(after[name])) }},
+		{"Changed:", "change", changed, func(name string) string {
+			return changedLines(linesOf(before[name]), linesOf(after[name]))
+		}},
 		{"Removed:", "remove", removed, func(name string) string { return countedLines(len(linesOf(before[name]))) }},
 		{"New:", "add", added, func(name string) string { return countedLines(len(linesOf(after[name]))) }},
 	} {
@@ -50,7 +52,8 @@ func OfFiles(before, after map[string]string) []string {
 	if len(counts) == 0 {
 		return nil
 	}
-	return append([]string{Change{Counts: strings.Join(counts, ", ")}.heading()}, shortened(lines, maxLines-1)...)
+	heading := Change{Counts: strings.Join(counts, ", ")}.heading()
+	return append([]string{heading}, shortened(lines, maxLines-1)...)
 }
 
 func linesOf(text string) []string { return slices.Collect(strings.Lines(text)) }

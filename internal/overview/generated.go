@@ -33,7 +33,9 @@ func (c Change) ReadGenerated(lines []string) Generated {
 		} else {
 			title = line
 		}
-		switch image, restart := imageLine.FindStringSubmatch(line), restartLine.FindStringSubmatch(line); {
+		image := imageLine.FindStringSubmatch(line)
+		restart := restartLine.FindStringSubmatch(line)
+		switch {
 		case strings.HasPrefix(line, unknownTitle):
 			g.described = false
 		case image != nil:
@@ -67,5 +69,7 @@ func (c Change) unknownAmong(list string) []string {
 			names[i] = kind + " " + name
 		}
 	}
-	return slices.DeleteFunc(c.Keys(), func(key string) bool { return !c.Unknown[key] || !slices.Contains(names, c.name(key)) })
+	return slices.DeleteFunc(c.Keys(), func(key string) bool {
+		return !c.Unknown[key] || !slices.Contains(names, c.name(key))
+	})
 }

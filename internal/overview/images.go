@@ -95,7 +95,9 @@ func imageChanges(s states) []string {
 		was := before[place]
 		is := after[place]
 		// A further container with a known image brings nothing new, nor does another name.
-		if known := was == nil && hasImage(before, is) || is == nil && hasImage(after, was); !known {
+		addsKnownImage := was == nil && hasImage(before, is)
+		removesKeptImage := is == nil && hasImage(after, was)
+		if !addsKnownImage && !removesKeptImage {
 			pairs = append(pairs, [2]any{was, is})
 		}
 	}
@@ -187,7 +189,8 @@ func referenceOf(image string) reference {
 	var r reference
 	r.repository, r.digest, _ = strings.Cut(image, "@")
 	if colon := strings.LastIndex(r.repository, ":"); colon > strings.LastIndex(r.repository, "/") {
-		r.repository, r.tag = r.repository[:colon], r.repository[colon+1:]
+		r.tag = r.repository[colon+1:]
+		r.repository = r.repository[:colon]
 	}
 	return r
 }
@@ -195,7 +198,7 @@ func referenceOf(image string) reference {
 // version returns the tag. The start of the digest follows if it is asked for, or if there is no tag.
 func (r reference) version(withDigest bool) string {
 	const digestShown = len("sha256:") + 12
-	if r.digest == "" || !withDigest && r.tag != "" {
+	if r.digest == "" || (!withDigest && r.tag != "") {
 		return r.tag
 	}
 	return r.tag + "@" + r.digest[:min(len(r.digest), digestShown)]
@@ -221,5 +224,7 @@ func fromTo(before, after string) string {
 		return was.String() + " -> " + is.String()
 	}
 	sameTag := was.tag == is.tag
-	return was.repository + " " + cmp.Or(was.version(sameTag), "(no tag)") + " -> " + cmp.Or(is.version(sameTag), "(no tag)")
+	from := cmp.Or(was.version(sameTag), "(no tag)")
+	to := cmp.Or(is.version(sameTag), "(no tag)")
+	return was.repository + " " + from + " -> " + to
 }

@@ -96,8 +96,8 @@ func isConfigMap(key string) bool { return strings.HasPrefix(key, "ConfigMap/") 
 func mentionChanges(s states, containersBefore, containersAfter map[string]any) (pairs [][2]any) {
 	only := func(these, others []string) (images []string) {
 		for _, image := range these {
-			if !slices.Contains(others, image) && !slices.Contains(images, image) &&
-				!hasImage(containersBefore, image) && !hasImage(containersAfter, image) {
+			isFurther := !slices.Contains(others, image) && !slices.Contains(images, image)
+			if isFurther && !hasImage(containersBefore, image) && !hasImage(containersAfter, image) {
 				images = append(images, image)
 			}
 		}

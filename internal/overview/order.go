@@ -23,10 +23,11 @@ type Write struct {
 
 // OrderOf returns the order of some writes. total counts all waves of the component.
 func (c Change) OrderOf(writes []Write, total int) Order {
-	var waves groups[int]
-	for _, write := range slices.SortedFunc(slices.Values(writes), func(a, b Write) int {
+	sorted := slices.SortedFunc(slices.Values(writes), func(a, b Write) int {
 		return cmp.Or(a.Wave-b.Wave, a.rank()-b.rank(), strings.Compare(a.Key, b.Key))
-	}) {
+	})
+	var waves groups[int]
+	for _, write := range sorted {
 		name := c.name(write.Key)
 		if write.PurgedAfter == write.Wave {
 			name += " (then deleted)"

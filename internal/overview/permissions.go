@@ -43,8 +43,9 @@ type grant struct {
 // Permissions compares the permissions of an object. The result is empty for other kinds than roles and
 // bindings, and for objects that stay in the cluster as they are.
 func (c Change) Permissions(key string) Permissions {
-	p, o := Permissions{key: key}, idOf(key)
-	if o.group != rbacGroup || c.Unknown[key] || c.After[key] == "" && !slices.Contains(c.Deleted, key) {
+	p := Permissions{key: key}
+	o := idOf(key)
+	if o.group != rbacGroup || c.Unknown[key] || (c.After[key] == "" && !slices.Contains(c.Deleted, key)) {
 		return p
 	}
 	s := c.statesOf(key)
@@ -56,13 +57,18 @@ func (c Change) Permissions(key string) Permissions {
 	}
 	p.differ = len(p.gained)+len(p.lost) > 0
 	// If only one side masks a value, the other one would reveal it.
-	masked := (isMasked(s.before) || isMasked(s.after)) && (s.before != nil && s.after != nil || !p.differ)
+	hasMask := isMasked(s.before) || isMasked(s.after)
+	isUpdate := s.before != nil && s.after != nil
+	masked := hasMask && (isUpdate || !p.differ)
 	if masked {
 		_, p.differ = diff.Between(granting(s.before), granting(s.after))
 	}
 	p.compared = !masked && !s.noValues
 	if !p.compared {
-		p.gained, p.lost, p.kept, p.hidden = nil, nil, nil, s.verb()
+		p.gained = nil
+		p.lost = nil
+		p.kept = nil
+		p.hidden = s.verb()
 	}
 	return p
 }
@@ -84,7 +90,9 @@ func isMasked(content any) bool {
 
 // onlyBoundBy returns the subjects that one state of a binding gives a role, and the other does not. The
 // objects are those beside each state.
-func (c Change) onlyBoundBy(o id, binding, other any, objects, otherObjects map[string]string) (grants []grant, foreign bool) {
+func (c Change) onlyBoundBy(
+	o id, binding, other any, objects, otherObjects map[string]string,
+) (grants []grant, foreign bool) {
 	role, subjects := boundBy(o, binding)
 	if otherRole, others := boundBy(o, other); otherRole == role {
 		subjects = slices.DeleteFunc(subjects, func(subject string) bool { return slices.Contains(others, subject) })
@@ -100,7 +108,9 @@ func (c Change) onlyBoundBy(o id, binding, other any, objects, otherObjects map[
 	for _, subject := range subjects {
 		grants = append(grants, grant{text: role + " for " + subject, count: 1})
 	}
-	if privacy := c.Privacy(key); objects[key] != "" && otherObjects[key] != "" && !c.Unknown[key] && !privacy.NoValues {
+	privacy := c.Privacy(key)
+	roleStays := objects[key] != "" && otherObjects[key] != ""
+	if roleStays && !c.Unknown[key] && !privacy.NoValues {
 		if s := c.statesOf(key); !isMasked(s.before) && !isMasked(s.after) {
 			grants[len(grants)-1].includes = allowedBy(jsonvalue.Object(objects[key])).grants()
 		}
@@ -119,7 +129,9 @@ func boundBy(o id, binding any) (role string, subjects []string) {
 		subjects = append(subjects, kind+" "+name)
 	}
 	slices.Sort(subjects)
-	return plain(jsonvalue.At(binding, "roleRef", "kind")) + " " + plain(jsonvalue.At(binding, "roleRef", "name")), slices.Compact(subjects)
+	roleKind := plain(jsonvalue.At(binding, "roleRef", "kind"))
+	roleName := plain(jsonvalue.At(binding, "roleRef", "name"))
+	return roleKind + " " + roleName, slices.Compact(subjects)
 }
 
 var grantingField = regexp.MustCompile(`^\.(rules|subjects|roleRef)($|[.\[])`)
@@ -127,7 +139,8 @@ var grantingField = regexp.MustCompile(`^\.(rules|subjects|roleRef)($|[.\[])`)
 // WholeSet returns the field that holds a set of permissions, if a path leads into it. A position in such a
 // set means nothing. Other paths stay as they are.
 func WholeSet(key, path string) string {
-	if match := grantingField.FindStringSubmatch(path); match != nil && match[1] != "roleRef" && idOf(key).group == rbacGroup {
+	match := grantingField.FindStringSubmatch(path)
+	if match != nil && match[1] != "roleRef" && idOf(key).group == rbacGroup {
 		return "." + match[1]
 	}
 	return path

@@ -17,7 +17,9 @@ func (c Change) restartOf(s states) (line fieldLine, restarts bool) {
 	if entry.Restart == RestartPossible {
 		pods = "possibly " + pods
 	}
-	changes := slices.DeleteFunc(diff.Compare(s.before, s.after, diff.Whole), func(change diff.Change) bool { return !isOfPods(change) })
+	changes := slices.DeleteFunc(diff.Compare(s.before, s.after, diff.Whole), func(change diff.Change) bool {
+		return !isOfPods(change)
+	})
 	others := slices.DeleteFunc(slices.Clone(changes), isVersionLabelChange)
 	causes := s.fieldNames(others)
 	if len(others) == 0 && len(changes) > 0 {

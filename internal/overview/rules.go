@@ -111,7 +111,11 @@ func (s permissionSet) grants() []grant {
 			if p.group != "" && p.group != urlGroup {
 				text += " in " + p.group
 			}
-			all = append(all, grant{text: text + ": " + p.verb, count: len(some) * (strings.Count(p.verb, ", ") + 1), power: powerOf(p, some)})
+			all = append(all, grant{
+				text:  text + ": " + p.verb,
+				count: len(some) * (strings.Count(p.verb, ", ") + 1),
+				power: powerOf(p, some),
+			})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b grant) int { return cmp.Compare(b.power, a.power) })
@@ -127,18 +131,23 @@ func powerOf(p permission, resources []string) (power int) {
 	among := func(some []string, others ...string) bool {
 		return slices.ContainsFunc(some, func(one string) bool { return slices.Contains(others, one) })
 	}
-	if !slices.ContainsFunc(resources, func(resource string) bool { return !isHousekeeping(p.group, resource) }) {
+	matters := func(resource string) bool { return !isHousekeeping(p.group, resource) }
+	if !slices.ContainsFunc(resources, matters) {
 		return 0
 	}
 	power = 1
-	if among(verbs, "create", "update", "patch", "delete", "deletecollection", "*") {
+	writes := among(verbs, "create", "update", "patch", "delete", "deletecollection", "*")
+	if writes {
 		power += 2
 	}
-	if !strings.Contains(p.group, ".") || strings.HasSuffix(p.group, ".k8s.io") {
+	isKubernetesGroup := !strings.Contains(p.group, ".") || strings.HasSuffix(p.group, ".k8s.io")
+	if isKubernetesGroup {
 		power++
 	}
-	if p.group == "*" || p.group == rbacGroup || among(verbs, "escalate", "bind", "impersonate") ||
-		p.group == "" && among(resources, "*", "secrets", "pods/exec", "nodes/proxy", "serviceaccounts/token") {
+	mayGainRights := p.group == "*" || p.group == rbacGroup || among(verbs, "escalate", "bind", "impersonate")
+	reachesCredentials := p.group == "" &&
+		among(resources, "*", "secrets", "pods/exec", "nodes/proxy", "serviceaccounts/token")
+	if mayGainRights || reachesCredentials {
 		power += 4
 	}
 	return power

@@ -52,7 +52,8 @@ func (c Change) SecretLines(isSecret func(text string) bool) []string {
 			case is == "":
 				side = secretBefore
 			}
-			named[was], named[is] = true, true
+			named[was] = true
+			named[is] = true
 			lines = append(lines, key+": "+side+" a secret at "+pointer)
 		}
 	}
@@ -97,7 +98,8 @@ func (c Change) SecretTexts(details string) (texts map[string]bool, complete boo
 		for other, objects := range map[string]map[string]string{secretAfter: c.Before, secretBefore: c.After} {
 			if side != other {
 				text, exists := textsOf(jsonvalue.Object(objects[key]), func(string) bool { return true })[pointer]
-				texts[text], complete = exists, complete && exists
+				texts[text] = exists
+				complete = complete && exists
 			}
 		}
 	}

@@ -81,7 +81,8 @@ func shortened(lines []string, limit int) []string {
 	for _, s := range slices.Backward(sections) {
 		own := s.lines()
 		if height > limit {
-			own, height = []string{joined(own)}, height-len(own)+1
+			height = height - len(own) + 1
+			own = []string{joined(own)}
 		}
 		all = append(own, all...)
 	}

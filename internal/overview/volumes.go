@@ -23,7 +23,8 @@ func newVolumes(s states) []string {
 		volumes = append(volumes, s.storage(spec, "capacity", "storage"))
 	}
 	for _, template := range jsonvalue.Items(jsonvalue.At(spec, "volumeClaimTemplates")) {
-		volumes = append(volumes, s.storage(jsonvalue.At(template, "spec"), "resources", "requests", "storage")+" for each pod")
+		storage := s.storage(jsonvalue.At(template, "spec"), "resources", "requests", "storage")
+		volumes = append(volumes, storage+" for each pod")
 	}
 	return append(volumes, s.newHostPaths()...)
 }

@@ -22,7 +22,8 @@ func inline(text string) string {
 // prose returns Markdown that shows a text as it is. GitHub and GitLab look for mentions and
 // references to issues in the rendered text, so an invisible space separates their signs from names.
 func prose(text string) string {
-	return strings.NewReplacer("&#64;", "&#64;&#8203;", "&#35;", "&#35;&#8203;", "&#33;", "&#33;&#8203;").Replace(references(phrase.Visible(text)))
+	separateSigns := strings.NewReplacer("&#64;", "&#64;&#8203;", "&#35;", "&#35;&#8203;", "&#33;", "&#33;&#8203;")
+	return separateSigns.Replace(references(phrase.Visible(text)))
 }
 
 // references replaces each character that can have a meaning in Markdown or HTML by a character

@@ -77,10 +77,13 @@ func lineDiff(c diff.Change) []diff.Line {
 	var lines []diff.Line
 	from, wasText := c.Before.(string)
 	to, isText := c.After.(string)
-	if (wasText || c.Before == nil) && (isText || c.After == nil) && strings.Contains(from+to, "\n") {
+	onlyTexts := (wasText || c.Before == nil) && (isText || c.After == nil)
+	if onlyTexts && strings.Contains(from+to, "\n") {
 		lines = c.Lines(textLines(from), textLines(to))
 	}
-	if was, is := diff.ItemLines(c.Before), diff.ItemLines(c.After); len(was) > 0 && len(is) > 0 {
+	was := diff.ItemLines(c.Before)
+	is := diff.ItemLines(c.After)
+	if len(was) > 0 && len(is) > 0 {
 		lines = c.Lines(was, is)
 	}
 	if len(lines) == 0 && c.HidesContext() && c.Verb() == "changed" {

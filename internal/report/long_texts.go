@@ -18,10 +18,14 @@ func (r *comparison) quoteLongTexts(id string, changes []diff.Change, fields []F
 	for _, c := range changes {
 		i := slices.IndexFunc(fields, func(f Field) bool { return f.Path == c.Path.String() })
 		isLong := len(c.Elisions()) > 0
-		if i < 0 || !isLong && !c.HidesLines() || privacy.NoValues || !r.mayQuoteDetails() {
+		if i < 0 || (!isLong && !c.HidesLines()) {
 			continue
 		}
-		if lines := detailsOf(r.after.Details, id, fields[i].Path); len(lines) > 0 && (isLong || areHarmless(lines, privacy)) {
+		if privacy.NoValues || !r.mayQuoteDetails() {
+			continue
+		}
+		lines := detailsOf(r.after.Details, id, fields[i].Path)
+		if len(lines) > 0 && (isLong || areHarmless(lines, privacy)) {
 			fields[i].Lines = lines
 		}
 	}
@@ -29,15 +33,16 @@ func (r *comparison) quoteLongTexts(id string, changes []diff.Change, fields []F
 
 // areHarmless reports whether the report itself finds no secret in some lines. One that is cut can end within a secret.
 func areHarmless(lines []diff.Line, privacy diff.Privacy) bool {
-	return len(privacy.Pointers) == 0 &&
-		!slices.ContainsFunc(lines, func(line diff.Line) bool { return privacy.IsSecret(line.Text) || cutLine.MatchString(line.Text) })
+	mayHaveSecret := func(line diff.Line) bool { return privacy.IsSecret(line.Text) || cutLine.MatchString(line.Text) }
+	return len(privacy.Pointers) == 0 && !slices.ContainsFunc(lines, mayHaveSecret)
 }
 
 // mayQuoteDetails reports whether the provider has known of every secret input. The report cannot search a text
 // of which it has only excerpts.
 func (r resourceChange) mayQuoteDetails() bool {
 	return !r.isSensitive("details") &&
-		!hasUnknownSecret(r.Change.Before, r.Change.BeforeSensitive) && !hasUnknownSecret(r.Change.After, r.Change.AfterSensitive)
+		!hasUnknownSecret(r.Change.Before, r.Change.BeforeSensitive) &&
+		!hasUnknownSecret(r.Change.After, r.Change.AfterSensitive)
 }
 
 // knownSecrets are the attributes that the provider itself treats as secret.

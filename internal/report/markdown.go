@@ -53,7 +53,9 @@ func (r *Report) Markdown(limit int) string {
 	head := fmt.Sprintf("## %s\n\n%s\n\n", prose(cmp.Or(r.Title, "Terraform plan")), r.Headline())
 	sections := r.Sections()
 	blocks := []*block{
-		messageBlock("❌", kindError, r.Errors()), componentTable(sections), messageBlock(warningSign, kindMessage, r.Warnings()),
+		messageBlock("❌", kindError, r.Errors()),
+		componentTable(sections),
+		messageBlock(warningSign, kindMessage, r.Warnings()),
 	}
 	for _, s := range sections {
 		blocks = append(blocks, s.blocks()...)
@@ -69,7 +71,8 @@ func (r *Report) Markdown(limit int) string {
 		b.WriteString(block.String())
 	}
 	if omitted != "" {
-		fmt.Fprintf(&b, "**This report is limited to %d characters. It leaves out %s.** The output of the plan has everything.\n", limit, omitted)
+		fmt.Fprintf(&b, "**This report is limited to %d characters. It leaves out %s.** The output of the plan has everything.\n",
+			limit, omitted)
 	}
 	return b.String()
 }
@@ -106,7 +109,9 @@ func fit(blocks []*block, room int) (omitted string) {
 			cost += len(p.open) + len(p.end)
 		}
 		if cost <= room {
-			p.part.printed, p.block.printed, room = text, true, room-cost
+			p.part.printed = text
+			p.block.printed = true
+			room -= cost
 		}
 	}
 	showOf := func(wanted kind, text func(*part) string) {
@@ -145,10 +150,14 @@ func leftOut(missing map[kind]int) string {
 		kind      kind
 		one, many string
 	}{
-		{kindError, "error", "errors"}, {kindRow, "complete row of the first table", "complete rows of the first table"},
-		{kindHeading, "component", "components"}, {kindOverview, "overview", "overviews"},
-		{kindObject, "object", "objects"}, {kindMessage, "message", "messages"},
-		{kindOther, "other resource", "other resources"}, {kindFields, "list of changed fields", "lists of changed fields"},
+		{kindError, "error", "errors"},
+		{kindRow, "complete row of the first table", "complete rows of the first table"},
+		{kindHeading, "component", "components"},
+		{kindOverview, "overview", "overviews"},
+		{kindObject, "object", "objects"},
+		{kindMessage, "message", "messages"},
+		{kindOther, "other resource", "other resources"},
+		{kindFields, "list of changed fields", "lists of changed fields"},
 	} {
 		if n := missing[entry.kind]; n > 0 {
 			parts = append(parts, phrase.Counted(n, entry.one, entry.many))
@@ -166,7 +175,8 @@ func messageBlock(sign string, of kind, messages []Message) *block {
 		title := sign + " " + prose(m.Summary)
 		p := &part{text: title + "\n\n", short: title + "\n\n", kind: of}
 		if detail := m.Text(); detail != "" {
-			p.text = "<details open><summary>" + title + "</summary>\n\n" + fenced("text", wrapped(detail, "")) + "\n</details>\n\n"
+			code := fenced("text", wrapped(detail, ""))
+			p.text = "<details open><summary>" + title + "</summary>\n\n" + code + "\n</details>\n\n"
 		}
 		all.parts = append(all.parts, p)
 	}
@@ -197,7 +207,10 @@ func wrapped(text, hanging string) string {
 
 // componentTable returns a table with one row for each component. The short form of a row only has what it takes away.
 func componentTable(sections []Section) *block {
-	table := &block{open: "| Action | Component | Version | Restarts | Look at | Objects |\n| --- | --- | --- | --- | --- | --- |\n", end: "\n"}
+	table := &block{
+		open: "| Action | Component | Version | Restarts | Look at | Objects |\n| --- | --- | --- | --- | --- | --- |\n",
+		end:  "\n",
+	}
 	for _, s := range sections {
 		var counts, concerns, grave []string
 		for _, count := range s.Counts() {
@@ -220,7 +233,8 @@ func componentTable(sections []Section) *block {
 		if s.Version != "" {
 			version = inline(s.Version)
 		}
-		text := row(s.Action, s.Address, version, s.RestartedPods(), strings.Join(concerns, "; "), cmp.Or(s.Note, strings.Join(counts, ", ")))
+		objects := cmp.Or(s.Note, strings.Join(counts, ", "))
+		text := row(s.Action, s.Address, version, s.RestartedPods(), strings.Join(concerns, "; "), objects)
 		short := row(s.Action, s.Address, version, s.RestartedPods(), strings.Join(grave, "; "), "…")
 		table.parts = append(table.parts, &part{text: text, short: short, kind: kindRow})
 	}
@@ -229,8 +243,9 @@ func componentTable(sections []Section) *block {
 
 // row returns the line of a table about a component or an object. The further cells are Markdown.
 func row(action, name string, cells ...string) string {
-	return fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", cmp.Or(signs[action], "⚪"), strings.ReplaceAll(prose(action), " ", "&nbsp;"),
-		inline(name), strings.Join(cells, " | "))
+	sign := cmp.Or(signs[action], "⚪")
+	unbrokenAction := strings.ReplaceAll(prose(action), " ", "&nbsp;")
+	return fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", sign, unbrokenAction, inline(name), strings.Join(cells, " | "))
 }
 
 // blocks returns the overview of a component, the table of its objects, their changed fields, and the manifests of
@@ -259,7 +274,8 @@ func (s Section) blocks() []*block {
 		}
 	}
 	if s.Labels != "" {
-		folded.parts = append(folded.parts, &part{text: fenced("text", wrapped(s.Labels, "    ")) + "\n", kind: kindFields})
+		text := fenced("text", wrapped(s.Labels, "    ")) + "\n"
+		folded.parts = append(folded.parts, &part{text: text, kind: kindFields})
 	}
 	opening := &block{parts: []*part{{text: heading, kind: kindHeading}}}
 	if len(s.Overview) > 0 {
@@ -271,7 +287,13 @@ func (s Section) blocks() []*block {
 
 // signs mark the actions with colours.
 var signs = map[string]string{
-	"delete": "🔴", "replace": "🟣", "recreate": "🟣", "update or recreate": "🟣", "run again": "🔵", "update": "🟠", "create": "🟢",
+	"delete":             "🔴",
+	"replace":            "🟣",
+	"recreate":           "🟣",
+	"update or recreate": "🟣",
+	"run again":          "🔵",
+	"update":             "🟠",
+	"create":             "🟢",
 }
 
 // remarks returns further information about an object for reviewers.
@@ -310,7 +332,8 @@ func (o Object) diff() string {
 func (r *Report) otherBlock() *block {
 	all := &block{open: "<details><summary>Other resources</summary>\n\n", end: "\n</details>\n\n"}
 	for _, o := range r.Others {
-		all.parts = append(all.parts, &part{text: "- " + prose(o.Action) + " " + inline(o.Address) + "\n", kind: kindOther})
+		text := "- " + prose(o.Action) + " " + inline(o.Address) + "\n"
+		all.parts = append(all.parts, &part{text: text, kind: kindOther})
 	}
 	return all
 }

@@ -144,7 +144,8 @@ func (r *Report) messages(choose func(Message) bool) []Message {
 	var found []Message
 	for _, m := range r.Messages {
 		if choose(m) {
-			m.Summary, m.Detail = r.secrets.Redact(m.Summary), redactDetail(m.Detail, &r.secrets)
+			m.Summary = r.secrets.Redact(m.Summary)
+			m.Detail = redactDetail(m.Detail, &r.secrets)
 			found = append(found, m)
 		}
 	}

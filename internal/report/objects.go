@@ -39,7 +39,8 @@ func (r *comparison) object(id string) Object {
 	}
 	_, stays := after.Objects[id]
 	_, existed := before.Objects[id]
-	undecided, replaced := isMarked(r.Change.AfterUnknown, "changes", id), actionOf(r.Change.Actions) == "replace"
+	undecided := isMarked(r.Change.AfterUnknown, "changes", id)
+	replaced := actionOf(r.Change.Actions) == "replace"
 	switch {
 	case isMarked(r.Change.AfterUnknown, "objects", id), undecided && existed && !replaced:
 		o.Action = actionUnknown
@@ -64,7 +65,9 @@ func (r *comparison) object(id string) Object {
 		if entry.Verb == overview.Recreated && r.change.OnlyRunsAgain(id) {
 			entry.Verb = overview.RanAgain // Helm, too, creates the ServiceAccount of a hook anew for each run.
 		}
-		o.Action, o.Summary, o.Restarts = cmp.Or(entry.Verb.Action(), entry.Verb.String()), entry.Fields, restartedPods(entry)
+		o.Action = cmp.Or(entry.Verb.Action(), entry.Verb.String())
+		o.Summary = entry.Fields
+		o.Restarts = restartedPods(entry)
 	}
 	o.Fields = r.fields(id)
 	if o.IsAdopted() {
@@ -75,7 +78,9 @@ func (r *comparison) object(id string) Object {
 
 // fields returns the changed fields of an object. Those of a deleted one are only its permissions.
 func (r *comparison) fields(id string) []Field {
-	before, after, privacy := r.before.Objects[id], r.after.Objects[id], r.change.Privacy(id)
+	before := r.before.Objects[id]
+	after := r.after.Objects[id]
+	privacy := r.change.Privacy(id)
 	if r.hides(id) || r.after.Objects == nil {
 		return nil
 	}
@@ -99,14 +104,15 @@ func (r *comparison) fields(id string) []Field {
 
 // isRemoved reports whether an object is not part of its component after the apply, by its entry in "changes".
 func isRemoved(after string, stays bool) bool {
-	return after == "" && !stays || after == overview.KeptAbsent.String()
+	return (after == "" && !stays) || after == overview.KeptAbsent.String()
 }
 
 // removal returns the action for an object that has left its component. One that was only in "changes"
 // was kept for pods, waited for, or kept absent.
 func removal(before, after string, existed bool) string {
+	hasReturned := before == overview.Present.String() && after == overview.KeptAbsent.String()
 	switch {
-	case existed, overview.ParseEntry(before).Verb.Postpones(), before == overview.Present.String() && after == overview.KeptAbsent.String():
+	case existed, overview.ParseEntry(before).Verb.Postpones(), hasReturned:
 		return "delete"
 	case after == overview.KeptAbsent.String() && before != after:
 		return "delete if present"
@@ -129,8 +135,10 @@ func restartedPods(entry overview.Entry) string {
 const actionUnknown = "known after apply"
 
 // byRisk lists the actions that reviewers should see first.
-var byRisk = []string{"delete", "delete if present", actionLeave, "recreate", "update or recreate", "run again", actionUnknown,
-	"adopt", "patch", "update", "create or adopt", "create"}
+var byRisk = []string{
+	"delete", "delete if present", actionLeave, "recreate", "update or recreate", "run again", actionUnknown,
+	"adopt", "patch", "update", "create or adopt", "create",
+}
 
 func rankOf(action string) int {
 	if i := slices.Index(byRisk, action); i >= 0 {

@@ -47,7 +47,8 @@ func hasSecretPart(text string, secrets []any) bool {
 	own := redact.New()
 	own.AddChoices(secrets)
 	all := fmt.Sprint(secrets)
-	return own.Finds(text) || slices.ContainsFunc(imageWord.FindAllString(text, -1), func(image string) bool { return strings.Contains(all, image) })
+	isPartOfSecret := func(image string) bool { return strings.Contains(all, image) }
+	return own.Finds(text) || slices.ContainsFunc(imageWord.FindAllString(text, -1), isPartOfSecret)
 }
 
 // change returns what happens to the objects, and which of their values are not printed.
@@ -75,7 +76,8 @@ func (r resourceChange) change(before, after attributes, privacy diff.Privacy) o
 		switch {
 		case c.Unknown[id] && c.After != nil:
 			c.After[id] = ""
-		case !c.Unknown[id] && isRemoved(after.Changes[id], stays) && removal(before.Changes[id], after.Changes[id], existed) == "delete":
+		case !c.Unknown[id] && isRemoved(after.Changes[id], stays) &&
+			removal(before.Changes[id], after.Changes[id], existed) == "delete":
 			c.Deleted = append(c.Deleted, id)
 		}
 	}
@@ -83,7 +85,8 @@ func (r resourceChange) change(before, after attributes, privacy diff.Privacy) o
 		own := privacy
 		own.Pointers = append(before.sensitivePointers(id), after.sensitivePointers(id)...)
 		// The objects of a Helm release contain its values, and the plan does not say which are secret.
-		own.NoValues = own.NoValues || r.hides(id) || before.Objects[id] != "" && before.Status == "HelmRelease"
+		isOfHelmRelease := before.Objects[id] != "" && before.Status == "HelmRelease"
+		own.NoValues = own.NoValues || r.hides(id) || isOfHelmRelease
 		return own
 	}
 	r.hideOwnSecrets(&c, after.Details)
@@ -137,7 +140,9 @@ const onlyLabels = "version labels"
 
 // Rows returns the objects as the report lists them. Those that only get other version labels share a row.
 func (c Component) Rows() []Object {
-	rows := slices.DeleteFunc(slices.Clone(c.Objects), func(o Object) bool { return o.Summary == onlyLabels && len(o.Fields) == 0 })
+	rows := slices.DeleteFunc(slices.Clone(c.Objects), func(o Object) bool {
+		return o.Summary == onlyLabels && len(o.Fields) == 0
+	})
 	n := len(c.Objects) - len(rows)
 	if n < 2 {
 		return c.Objects

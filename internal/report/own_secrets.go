@@ -13,7 +13,8 @@ import (
 // "details" says which ones do. Where it cannot, the report prints no values.
 func (r resourceChange) hideOwnSecrets(c *overview.Change, details string) {
 	texts, complete := c.SecretTexts(details)
-	unknown := !complete || isMarked(r.Change.AfterUnknown, "details") && (hasSecret(c.Before) || hasSecret(c.After))
+	lacksDetails := isMarked(r.Change.AfterUnknown, "details") && (hasSecret(c.Before) || hasSecret(c.After))
+	unknown := !complete || lacksDetails
 	// The details of a replacement are those of a create, and say nothing about the former objects.
 	unknownBefore := actionOf(r.Change.Actions) == "replace" && hasSecret(c.Before)
 	others := c.Privacy
@@ -22,11 +23,13 @@ func (r resourceChange) hideOwnSecrets(c *overview.Change, details string) {
 		privacy := others(id)
 		isSecret := privacy.IsSecret
 		privacy.IsSecret = func(text string) bool { return texts[text] || isSecret(text) }
-		privacy.NoValues = privacy.NoValues || unknown || unknownBefore && before[id] != ""
+		privacy.NoValues = privacy.NoValues || unknown || (unknownBefore && before[id] != "")
 		return privacy
 	}
 }
 
 func hasSecret(objects map[string]string) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Keys(objects)), func(id string) bool { return strings.HasPrefix(id, "Secret/") })
+	return slices.ContainsFunc(slices.Collect(maps.Keys(objects)), func(id string) bool {
+		return strings.HasPrefix(id, "Secret/")
+	})
 }

@@ -16,7 +16,8 @@ import (
 // namespace, because it follows the manifest. The provider then plans an update of a key that the state lacks.
 func (a attributes) useKeysOf(after attributes) {
 	existing := []overview.Verb{
-		overview.TakenOver, overview.Updated, overview.UpdatedOrRecreated, overview.Recreated, overview.RanAgain, overview.NotRun,
+		overview.TakenOver, overview.Updated, overview.UpdatedOrRecreated,
+		overview.Recreated, overview.RanAgain, overview.NotRun,
 	}
 	for _, key := range slices.Sorted(maps.Keys(after.Changes)) {
 		verb := overview.ParseEntry(after.Changes[key]).Verb
@@ -40,7 +41,8 @@ func (a attributes) rename(former, key string) {
 	if a.Objects[former] == "" || a.Changes[former] == "" {
 		return
 	}
-	a.Objects[key], a.Changes[key] = withNamespaceOf(key, a.Objects[former]), a.Changes[former]
+	a.Objects[key] = withNamespaceOf(key, a.Objects[former])
+	a.Changes[key] = a.Changes[former]
 	delete(a.Objects, former)
 	delete(a.Changes, former)
 }
@@ -53,7 +55,8 @@ func (a attributes) formerKey(key string, after attributes) string {
 	likely := []string{path.Join(kind, name), path.Join(kind, a.objectNamespace(), name)}
 	for _, former := range slices.Concat(likely, slices.Sorted(maps.Keys(a.Changes))) {
 		sameName := strings.HasPrefix(former, kind+"/") && path.Base(former) == name
-		if sameName && a.Objects[former] != "" && a.Changes[former] != "" && after.Changes[former] == "" {
+		leavesState := a.Objects[former] != "" && a.Changes[former] != "" && after.Changes[former] == ""
+		if sameName && leavesState {
 			return former
 		}
 	}

@@ -96,11 +96,13 @@ func (s Section) lookAt(room int) string {
 	const countColumns = len("; 9 more")
 	text := s.Concerns[0].Text
 	for i, concern := range s.Concerns[1:] {
-		remaining, needed := len(s.Concerns)-1-i, columnsOf(text+"; "+concern.Text)
+		remaining := len(s.Concerns) - 1 - i
+		needed := columnsOf(text + "; " + concern.Text)
 		if remaining > 1 {
 			needed += countColumns
 		}
-		if !isGrave(concern) && s.Warnings == 0 && s.adoptionNote == "" && needed > room {
+		mayOmit := !isGrave(concern) && s.Warnings == 0 && s.adoptionNote == ""
+		if mayOmit && needed > room {
 			return fmt.Sprintf("%s; %d more", text, remaining)
 		}
 		text += "; " + concern.Text
@@ -151,7 +153,8 @@ func brokenLines(text string, columns int) []string {
 // fittingBytes returns the length of the start of a text that fits into some columns.
 func fittingBytes(text string, columns int) int {
 	for at, r := range text {
-		if columns -= runeColumns(r); columns < 0 {
+		columns -= runeColumns(r)
+		if columns < 0 {
 			return at
 		}
 	}

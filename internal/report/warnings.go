@@ -13,7 +13,7 @@ import (
 // their titles decide. These are compared before they are masked, because a name can also be a password.
 func (r *Report) warningsAbout(c Component) []Message {
 	return r.messages(func(m Message) bool {
-		isAbout := m.Address == c.Address || m.Address == "" && slices.Contains(strings.Fields(m.Summary), c.id)
+		isAbout := m.Address == c.Address || (m.Address == "" && slices.Contains(strings.Fields(m.Summary), c.id))
 		return m.isWarning() && isAbout
 	})
 }
@@ -24,7 +24,8 @@ var ownName = regexp.MustCompile(`^Component \S+/\S+ |^A component | (of|by|in) 
 // concernsOf returns the titles of a component's warnings for its row, which names the component already.
 func concernsOf(warnings []Message) (concerns []overview.Concern) {
 	for _, m := range warnings {
-		concern := overview.Concern{Risk: overview.RiskWarning, Text: onOneLine(ownName.ReplaceAllString(m.Summary, ""))}
+		title := onOneLine(ownName.ReplaceAllString(m.Summary, ""))
+		concern := overview.Concern{Risk: overview.RiskWarning, Text: title}
 		switch overview.ThreatOf(m.Summary) {
 		case overview.ThreatLostVolume, overview.ThreatFormerTool:
 			concern.Risk = overview.RiskData

@@ -68,7 +68,8 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	r.Title, r.Columns = *title, columnsOf(stdout)
+	r.Title = *title
+	r.Columns = columnsOf(stdout)
 	switch *format {
 	case "html":
 		err = r.HTML(stdout)
@@ -84,7 +85,8 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) error {
 func read(plan, log string, stdin io.Reader) (r *report.Report, err error) {
 	var messages []report.Message
 	if log != "" {
-		if messages, err = readFile(log, stdin, report.ReadMessages); err != nil {
+		messages, err = readFile(log, stdin, report.ReadMessages)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -23,7 +23,7 @@ func (c Change) adoptedLines(keys []string) []string {
 	if len(keys) == 0 {
 		return nil
 	}
-	return []string{listed("Adopted", c.names(keys))[0] + "; " + adoptionCaveat}
+	return []string{titledList("Adopted", c.shortNames(keys))[0] + "; " + adoptionCaveat}
 }
 
 // AdoptionNote tells a reader who lacks the plan's warnings what is missing. It is empty if nothing is adopted.
@@ -32,5 +32,5 @@ func (c Change) AdoptionNote() string {
 	if len(keys) == 0 {
 		return ""
 	}
-	return "adopts " + phrase.FirstOf(c.names(keys), 1) + ": " + adoptionCaveat
+	return "adopts " + phrase.FirstOf(c.shortNames(keys), 1) + ": " + adoptionCaveat
 }

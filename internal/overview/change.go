@@ -26,14 +26,16 @@ type Change struct {
 	Unknown map[string]bool
 	// Entries are the entries of the attribute "changes" that this apply sets.
 	Entries map[string]string
-	// Deleted and Staying are the sorted keys of the objects that leave the component.
+	// Deleted and Staying are the sorted keys of the objects that leave the component. The apply deletes the first, and
+	// orphans the second: they stay in the cluster.
 	Deleted, Staying []string
 	// WithoutPods holds the keys of the workloads that are purged or stopped, although their replicas do not say so.
 	WithoutPods map[string]bool
-	// Unmasked holds the workloads whose replicas or strategies are masked, with these values. Only [Change.Downtime] may read them.
+	// Unmasked holds the workloads whose replicas or strategies are masked, with the real values. Only
+	// [Change.Downtime] may read them.
 	Unmasked map[string]Workload
-	// Planned is the overview of a saved plan, if it has one. Its lines about downtime are quoted, because the
-	// plan lacks WithoutPods, Unmasked and the objects with generated values.
+	// Planned is the attribute "what_changes" of a saved plan. Only component-report sets it. Its lines about downtime
+	// are quoted, because a saved plan lacks WithoutPods, Unmasked and the objects with generated values.
 	Planned string
 	// Hooks are the hooks that run, in their order.
 	Hooks []Hook
@@ -61,6 +63,7 @@ func (c Change) Keys() []string {
 	keys := slices.DeleteFunc(slices.Collect(maps.Keys(c.After)), func(key string) bool {
 		return c.Before[key] == c.After[key] && !c.Unknown[key]
 	})
+
 	keys = slices.Concat(keys, c.Deleted, c.Staying)
 	slices.Sort(keys)
 	return slices.Compact(keys)
@@ -73,40 +76,41 @@ func (c Change) Postponed() []string {
 	})
 }
 
-// states is one object before and after the apply, with its secrets covered. A side is nil if the object
-// does not exist.
+// states is one object before and after the apply. Its secret values are covered: they can be compared, but print as
+// "(sensitive)". A side is nil if the object does not exist.
 type states struct {
 	key           string
 	before, after any
-	noValues      bool
+	// hideValues means that only the names of fields may be printed, as with plan_details = "fields".
+	hideValues bool
 }
 
 func (c Change) statesOf(key string) states {
 	privacy := c.Privacy(key)
 	return states{
-		key:      key,
-		before:   privacy.Cover(jsonvalue.Object(c.Before[key])),
-		after:    privacy.Cover(jsonvalue.Object(c.After[key])),
-		noValues: privacy.NoValues,
+		key:        key,
+		before:     privacy.Cover(jsonvalue.Object(c.Before[key])),
+		after:      privacy.Cover(jsonvalue.Object(c.After[key])),
+		hideValues: privacy.NoValues,
 	}
 }
 
-// verb says what happens to a part of the object, without its values.
-func (s states) verb() string { return diff.Change{Before: s.before, After: s.after}.Verb() }
+// changeVerb returns "added", "removed" or "changed", for a line that must not print the object's values.
+func (s states) changeVerb() string { return diff.Change{Before: s.before, After: s.after}.Verb() }
 
-// plain returns a value without quotes. A secret gives its placeholder, and nil an empty text.
-func plain(value any) string {
+// asText returns a value without quotes. A secret gives its placeholder, and nil an empty text.
+func asText(value any) string {
 	if text, ok := value.(string); ok || value == nil {
 		return text
 	}
 	return diff.JSON(value)
 }
 
-// id is a key in its parts.
-type id struct{ kind, group, namespace, name string }
+// keyParts are the parts of a key, which has the form KIND[.GROUP]/[NAMESPACE/]NAME.
+type keyParts struct{ kind, group, namespace, name string }
 
-func idOf(key string) id {
-	var o id
+func parseKey(key string) keyParts {
+	var o keyParts
 	o.kind, o.name, _ = strings.Cut(key, "/")
 	o.kind, o.group, _ = strings.Cut(o.kind, ".")
 	if namespace, name, ok := strings.Cut(o.name, "/"); ok {
@@ -118,13 +122,14 @@ func idOf(key string) id {
 
 // isWorkload reports whether an object is a pod, or has a built-in kind that runs pods.
 func isWorkload(key string) bool {
-	group := idOf(key).group
+	group := parseKey(key).group
 	return group == "apps" || group == "batch" || groupKindOf(key) == "Pod"
 }
 
-// name returns the short name of an object, such as "Deployment web".
-func (c Change) name(key string) string {
-	o := idOf(key)
+// shortName returns the name of an object in the overview, such as "Deployment web". It has a namespace only if that is
+// not the component's.
+func (c Change) shortName(key string) string {
+	o := parseKey(key)
 	if isCRD(key) {
 		o.kind = "CRD"
 	}
@@ -134,12 +139,12 @@ func (c Change) name(key string) string {
 	return o.kind + " " + o.name
 }
 
-// names returns the short names of objects. A kind is left out where it repeats.
-func (c Change) names(keys []string) []string {
+// shortNames returns the short names of objects. A kind is left out where it repeats, as in "Deployment api, web".
+func (c Change) shortNames(keys []string) []string {
 	names := make([]string, len(keys))
 	for i, key := range keys {
-		names[i] = c.name(key)
-		if i > 0 && idOf(keys[i-1]).kind == idOf(key).kind {
+		names[i] = c.shortName(key)
+		if i > 0 && parseKey(keys[i-1]).kind == parseKey(key).kind {
 			_, names[i], _ = strings.Cut(names[i], " ")
 		}
 	}

@@ -13,10 +13,13 @@ type Risk int
 
 // The risks of a change.
 const (
+	// RiskData is a loss of data, such as the deletion of a PVC.
 	RiskData Risk = iota
 	// RiskComponent is the deletion or replacement of a whole component.
 	RiskComponent
+	// RiskDeletion is the deletion or recreation of an object.
 	RiskDeletion
+	// RiskUnserved is an API version that a CRD stops serving.
 	RiskUnserved
 	RiskDowntime
 	// RiskRecreation is a recreation that only a policy makes possible.
@@ -37,42 +40,53 @@ type Concern struct {
 
 // Concerns returns what most needs a look, the riskiest first. It prints no more values than [Of] does. A change
 // without any risk is described by its first changed object.
+//
+// generated is what the provider's overview says about objects with generated values, such as a new password. Their
+// content is unknown in a saved plan.
 func (c Change) Concerns(generated Generated) []Concern {
 	all := partsOf(c)
 	var concerns []Concern
+	// add makes a concern of the first text, and counts the others.
 	add := func(risk Risk, prefix string, texts []string) {
 		if len(texts) > 0 {
 			concerns = append(concerns, Concern{risk, prefix + phrase.FirstOf(texts, 1)})
 		}
 	}
+
 	data := slices.DeleteFunc(slices.Clone(c.Deleted), func(key string) bool { return !holdsData(key) })
-	add(RiskData, "deletes the data of ", c.names(data))
+	add(RiskData, "deletes the data of ", c.shortNames(data))
 	withoutData := slices.DeleteFunc(slices.Concat(c.deletedByClass()...), holdsData)
-	add(RiskDeletion, "deletes ", c.names(withoutData))
-	add(RiskDeletion, "recreates ", c.names(c.recreated(Recreated)))
-	if versions := all.types.unserved.keys; len(versions) > 0 {
+	add(RiskDeletion, "deletes ", c.shortNames(withoutData))
+	add(RiskDeletion, "recreates ", c.shortNames(c.keysWithVerb(Recreated)))
+
+	if versions := all.crds.unserved.keys; len(versions) > 0 {
 		text := strings.Join(versions, ", ") + phrase.Plural(len(versions), " is", " are") + " no longer served"
 		concerns = append(concerns, Concern{RiskUnserved, text})
 	}
 	add(RiskRights, "new rights: ", c.newRights(all.permissions))
 	add(RiskExposure, "exposes ", all.exposures.opened)
-	add(RiskOldImage, "pods keep the old image: ", c.names(all.images.withOldPods))
+	add(RiskOldImage, "pods keep the old image: ", c.shortNames(all.images.withOldPods))
+
+	// Count the images of the unknown objects among the changed ones.
 	for _, image := range generated.images {
 		all.images.changes.add(imageChange{image: image}, "")
 	}
 	if generated.described && len(all.unknown) > 0 {
-		// The row keeps its rank, because only the overview tells of rights and access that these objects add.
-		add(RiskUnknown, "", c.harmless(all))
-		add(RiskUnknown, "generated values in ", c.names(all.unknown))
+		// The provider has known all but the generated values, so name what changes. The risk stays RiskUnknown,
+		// because only the provider's overview tells of rights and access that these objects add.
+		add(RiskUnknown, "", c.describeWithoutRisk(all))
+		add(RiskUnknown, "generated values in ", c.shortNames(all.unknown))
 	} else {
-		add(RiskUnknown, "known after apply: ", c.names(all.unknown))
+		add(RiskUnknown, "known after apply: ", c.shortNames(all.unknown))
 	}
 	if len(concerns) == 0 {
-		add(RiskNone, "", c.harmless(all))
+		add(RiskNone, "", c.describeWithoutRisk(all))
 	}
-	// These are added last, so that the row of a database still has its new image.
+
+	// These come after the check for no concerns. So a database with downtime still gets its new image named.
 	concerns = append(concerns, c.downtimeConcerns()...)
-	add(RiskRecreation, "may recreate ", c.names(c.riskyToRecreate()))
+	add(RiskRecreation, "may recreate ", c.shortNames(c.riskyToRecreate()))
+
 	slices.SortStableFunc(concerns, func(a, b Concern) int { return cmp.Compare(a.Risk, b.Risk) })
 	return concerns
 }
@@ -83,8 +97,9 @@ func holdsData(key string) bool {
 	return isCRD(key) || slices.Contains(kinds, groupKindOf(key))
 }
 
-// recreated returns the objects with a verb. A hook that only runs again does not count.
-func (c Change) recreated(verb Verb) []string {
+// keysWithVerb returns the sorted keys of the objects whose entry in "changes" has a verb. A hook that only runs again
+// does not count.
+func (c Change) keysWithVerb(verb Verb) []string {
 	var keys []string
 	for key, entry := range c.Entries {
 		if ParseEntry(entry).Verb == verb && !c.OnlyRunsAgain(key) {
@@ -98,7 +113,7 @@ func (c Change) recreated(verb Verb) []string {
 // riskyToRecreate returns the objects with the policy recreate-if-immutable whose recreation would matter. A Service can
 // lose its address, and a Job runs again. For workloads, the line about downtime tells.
 func (c Change) riskyToRecreate() []string {
-	return slices.DeleteFunc(c.recreated(UpdatedOrRecreated), func(key string) bool {
+	return slices.DeleteFunc(c.keysWithVerb(UpdatedOrRecreated), func(key string) bool {
 		return !slices.Contains([]string{"Service", "Job.batch"}, groupKindOf(key))
 	})
 }
@@ -106,26 +121,29 @@ func (c Change) riskyToRecreate() []string {
 // OnlyRunsAgain reports whether an object is a hook that is recreated for each run, without any harm. Some charts
 // start their database as a hook, and to recreate that is an outage.
 func (c Change) OnlyRunsAgain(key string) bool {
-	keepsRunning := idOf(key).group == "apps"
+	keepsRunning := parseKey(key).group == "apps"
 	return !keepsRunning && slices.ContainsFunc(c.Hooks, func(hook Hook) bool { return hook.Key == key })
 }
 
-// newRights returns the most powerful grant that a role or a binding gains.
+// newRights returns one text about the most notable role or binding that gains permissions, or none if none does.
 func (c Change) newRights(all []Permissions) []string {
 	byRank := func(a, b Permissions) int { return cmp.Compare(a.rank(), b.rank()) }
 	for _, p := range slices.SortedStableFunc(slices.Values(all), byRank) {
 		switch {
 		case len(p.gained) > 0:
+			// The grants are sorted, so this is the most powerful one.
 			return []string{p.gained[0].text}
-		case p.hidden != "" && c.After[p.key] != "":
-			return []string{"possibly in " + c.name(p.key)}
+		case p.verbOnly != "" && c.After[p.key] != "":
+			// The permissions cannot be printed, so they may grow, unless the object is deleted.
+			return []string{"possibly in " + c.shortName(p.key)}
 		}
 	}
 	return nil
 }
 
-// harmless describes the objects of a change without any risk. An image with another major version comes first.
-func (c Change) harmless(all parts) []string {
+// describeWithoutRisk returns texts about the ordinary changes: images, restarts and changed fields. An image with
+// another major version comes first.
+func (c Change) describeWithoutRisk(all parts) []string {
 	var major, others []string
 	for _, change := range all.images.changes.keys {
 		switch {
@@ -137,6 +155,7 @@ func (c Change) harmless(all parts) []string {
 			others = append(others, change.image)
 		}
 	}
+
 	texts := slices.Concat(major, others, singleLines(all.restarts))
 	for _, o := range all.changed {
 		texts = append(texts, alikeObjects{o}.line(c).String())

@@ -16,8 +16,10 @@ const (
 	classesOfDeletions
 )
 
+// classOfDeletion returns the first class that fits an object. A StatefulSet, often a database, has a class of its own
+// before the other workloads.
 func classOfDeletion(key string) int {
-	switch group, kind := idOf(key).group, groupKindOf(key); {
+	switch group, kind := parseKey(key).group, groupKindOf(key); {
 	case holdsData(key):
 		return deletesData
 	case kind == "StatefulSet.apps":
@@ -45,11 +47,12 @@ func (c Change) deletedByClass() [][]string {
 func (c Change) deletedLines() (lines []string) {
 	const title = "Deleted"
 	classes := c.deletedByClass()
-	if all := c.names(slices.Concat(classes...)); len(title+": "+strings.Join(all, ", ")) <= width {
-		return listed(title, all)
+	if all := c.shortNames(slices.Concat(classes...)); len(title+": "+strings.Join(all, ", ")) <= listWidth {
+		return titledList(title, all)
 	}
+
 	for _, keys := range classes {
-		lines = append(lines, listed(title, c.names(keys))...)
+		lines = append(lines, titledList(title, c.shortNames(keys))...)
 	}
 	return lines
 }

@@ -17,9 +17,13 @@ func StayingLine(key string) string { return key + stayingSuffix }
 func (h Hook) String() string { return h.Event + " hook: " + h.Key }
 
 var (
-	hookLine    = regexp.MustCompile(`^([a-z-]+) hook: (.+)$`)
-	crdLines    = regexp.MustCompile(`(?m)^(CustomResourceDefinition\.[^\s:]+)(.*(?:\n .*)*)`)
+	// hookLine matches the event and the key in a line of [Hook.String].
+	hookLine = regexp.MustCompile(`^([a-z-]+) hook: (.+)$`)
+	// crdLines matches the key of a CRD, and all that follows up to the next line without indentation.
+	crdLines = regexp.MustCompile(`(?m)^(CustomResourceDefinition\.[^\s:]+)(.*(?:\n .*)*)`)
+	// schemaLines matches the name of a CRD's version, and the lines of [Schema.Brief] about it.
 	schemaLines = regexp.MustCompile(`(?:^:|\n ) \.spec\.versions\[([^\]]+)\]\.schema:((?:\n    \w.*)+| ` + SameFields + `)`)
+	// wrappedLine matches the break that [Wrap] puts into a long line.
 	wrappedLine = regexp.MustCompile(`\n +` + continuation)
 )
 
@@ -32,6 +36,7 @@ var (
 func (c *Change) ReadDetails(details string) {
 	details = wrappedLine.ReplaceAllString(details, "")
 	c.readSchemas(details)
+
 	for line := range strings.SplitSeq(details, "\n") {
 		key, stays := strings.CutSuffix(line, stayingSuffix)
 		if i := slices.Index(c.Deleted, key); stays && i >= 0 {
@@ -43,7 +48,8 @@ func (c *Change) ReadDetails(details string) {
 	}
 }
 
-// readSchemas reads the lines of [Schema.Brief].
+// readSchemas fills Schemas from the lines that [Schema.Brief] has written into "details". Below each version of a CRD,
+// these look like "removed: .spec.a, .spec.b" or "added: 3 fields".
 func (c *Change) readSchemas(details string) {
 	c.Schemas = map[string]map[string]Schema{}
 	for _, crd := range crdLines.FindAllStringSubmatch(details, -1) {
@@ -70,7 +76,8 @@ const LineLimit = 280
 // continuation begins the rest of a long line.
 const continuation = "…"
 
-// continuationOf returns how the next line begins if it has the rest of a line.
+// continuationOf returns how the next line begins if it has the rest of a line: four more spaces, and "…". The
+// indentation is limited, so that there is room for the rest.
 func continuationOf(line string) string {
 	indent := len(line) - len(strings.TrimLeft(line, " "))
 	return strings.Repeat(" ", min(indent, LineLimit/4)+4) + continuation
@@ -83,6 +90,7 @@ func Wrap(line string) []string {
 	for len(line) > LineLimit {
 		end := strings.LastIndex(line[:LineLimit], " ")
 		if end < LineLimit/2 {
+			// The second half has no space, as in base64. Break at the limit, but not within a character.
 			end = len(strings.ToValidUTF8(line[:LineLimit], ""))
 		}
 		lines = append(lines, line[:end])

@@ -19,11 +19,13 @@ var downtimeLine = regexp.MustCompile(`(?m)^` + downtimeTitle + `(.+?)(?: and (\
 // downtimeLines returns one line for sure downtime, and one for possible downtime.
 func (c Change) downtimeLines() (lines []string) {
 	if c.Planned != "" {
+		// component-report quotes the provider's overview, because a saved plan lacks facts such as masked replicas.
 		return downtimeLine.FindAllString(wrappedLine.ReplaceAllString(c.Planned, ""), -1)
 	}
+
 	add := func(title string, keys []string) {
 		if len(keys) > 0 {
-			lines = append(lines, title+within(c.names(keys), fullWidth-len(title)))
+			lines = append(lines, title+joinWithin(c.shortNames(keys), fullWidth-len(title)))
 		}
 	}
 	down := c.Downtime()
@@ -32,11 +34,13 @@ func (c Change) downtimeLines() (lines []string) {
 	return lines
 }
 
-// downtimeConcerns names the first workload of each line, and counts the others.
+// downtimeConcerns returns a concern for each line about downtime. It names the first workload, and counts the others.
+// It parses the lines, because component-report may only have them as text.
 func (c Change) downtimeConcerns() (concerns []Concern) {
 	for _, match := range downtimeLine.FindAllStringSubmatch(strings.Join(c.downtimeLines(), "\n"), -1) {
 		names := strings.Split(match[1], ", ")
 		counted, _ := strconv.Atoi(match[2]) // It is 0 without a number.
+
 		text := "downtime: " + names[0]
 		if others := len(names) - 1 + counted; others > 0 {
 			text += fmt.Sprintf(" and %d more", others)

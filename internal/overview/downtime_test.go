@@ -72,8 +72,8 @@ func TestTheDowntimeOfManyWorkloadsFitsAScreen(t *testing.T) {
 	c := Change{Before: texts{}, After: texts{}, Entries: texts{}}
 	add := func(key, restart string) {
 		const spec = "replicas: 1, strategy: {type: Recreate}"
-		c.Before[key] = workload(idOf(key).name+":1", spec)
-		c.After[key] = workload(idOf(key).name+":2", spec)
+		c.Before[key] = workload(parseKey(key).name+":1", spec)
+		c.After[key] = workload(parseKey(key).name+":2", spec)
 		c.Entries[key] = "updated (2); " + restart + " 1 pod"
 	}
 	add("StatefulSet.apps/shop/db", "restarts")

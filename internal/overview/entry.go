@@ -115,6 +115,7 @@ func (e Entry) AboutPods() string {
 	return restartWords[e.Restart] + " " + e.Pods
 }
 
+// String returns the text of the entry, without the parts that are not set.
 func (e Entry) String() string {
 	text := string(e.Verb)
 	if e.Apply != 0 {
@@ -129,6 +130,7 @@ func (e Entry) String() string {
 	return text
 }
 
+// entryForm matches every text. Its groups are the verb, the apply number, the fields, the restart and the pods.
 var entryForm = regexp.MustCompile(`(?s)^(.*?)(?: \((\d+)\))?(?:: (.*?))?(?:; (restarts|may restart) ((?:its|\d+) pods?))?$`)
 
 // ParseEntry is the inverse of [Entry.String]. A text of any other form becomes the verb.

@@ -13,13 +13,14 @@ type fieldLine struct {
 	ending string
 }
 
-// parts returns the objects and the rest of the line. Further objects take no room from the fields.
+// parts returns the objects and the rest of the line. The fields get their room as if there were only one object, and
+// further objects get what remains.
 func (l fieldLine) parts() (objects, change string) {
 	if len(l.fields) > 0 {
-		change = ": " + fitting(l.fields, itemWidth-len(l.objects[0]))
+		change = ": " + joinFitting(l.fields, itemWidth-len(l.objects[0]))
 	}
 	change += l.ending
-	return fitting(l.objects, width-len(change)), change
+	return joinFitting(l.objects, listWidth-len(change)), change
 }
 
 // String returns a single line, which counts the fields that do not fit.
@@ -38,41 +39,50 @@ func singleLines(all []fieldLine) (lines []string) {
 // fullWidth is what Terraform's indentation leaves of 120 columns.
 const fullWidth = 108
 
-// continued returns up to two lines. lead is the title or the indentation of the first one.
-func (l fieldLine) continued(lead string) []string {
+// onTwoLines returns the line with as many fields as fit on two lines. lead is the title or the indentation of the
+// first one. There must be at least one field.
+func (l fieldLine) onTwoLines(lead string) []string {
 	objects, _ := l.parts()
 	first := lead + objects + ":"
 	whole := first + " " + strings.Join(l.fields, ", ") + l.ending
+	// If the names alone exceed the width, and the single line names every field, a break does not help.
 	gainsNothing := len(first) > fullWidth && whole == lead+l.String()
 	if len(whole) <= fullWidth || gainsNothing {
 		return []string{whole}
 	}
+
+	// Fill the first line, but leave at least one field for the second.
 	rest := l.fields
 	for len(rest) > 1 && len(first+" "+rest[0]+",") <= fullWidth {
 		first += " " + rest[0] + ","
 		rest = rest[1:]
 	}
+
 	second := continuationOf(first) + " "
-	return []string{first, second + within(rest, fullWidth-len(second+l.ending)) + l.ending}
+	return []string{first, second + joinWithin(rest, fullWidth-len(second+l.ending)) + l.ending}
 }
 
-// within is like [fitting], but the count of the rest has to fit, too.
-func within(all []string, room int) string {
+// joinWithin joins as many items as fit into a length, but at least one, and counts the rest. Unlike [joinFitting], it
+// leaves room for that count.
+func joinWithin(all []string, room int) string {
 	if whole := strings.Join(all, ", "); len(whole) <= room {
 		return whole
 	}
-	return fitting(all, room-len(fmt.Sprintf(",  and %d more", len(all))))
+	return joinFitting(all, room-len(fmt.Sprintf(",  and %d more", len(all))))
 }
 
-// withSecondLines gives the room that a finished overview has left to its fields. So they push out no other line.
+// withSecondLines continues long lists of fields on a second line, while a finished overview has room left. So they
+// push out no other line. candidates are the lines that name fields.
 func withSecondLines(lines []string, candidates []fieldLine) []string {
 	for _, candidate := range candidates {
 		single := candidate.String()
 		i := slices.IndexFunc(lines, func(line string) bool { return strings.HasSuffix(line, " "+single) })
 		if i < 0 || len(candidate.fields) == 0 {
+			// The overview had no room for this line, or it has no fields to continue with.
 			continue
 		}
-		longer := slices.Concat(lines[:i], candidate.continued(strings.TrimSuffix(lines[i], single)), lines[i+1:])
+
+		longer := slices.Concat(lines[:i], candidate.onTwoLines(strings.TrimSuffix(lines[i], single)), lines[i+1:])
 		if heightOf(longer) <= maxLines {
 			lines = longer
 		}

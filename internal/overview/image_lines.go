@@ -26,6 +26,7 @@ func (i *images) lines(c Change) []string {
 			running = append(running, row)
 		}
 	}
+
 	var lines []string
 	for _, row := range slices.Concat(c.withoutRepetition(running), configured) {
 		lines = append(lines, row.line(c))
@@ -42,6 +43,7 @@ func (c Change) withoutRepetition(all []imageRow) []imageRow {
 			row.pods = ""
 		}
 		if same := slices.IndexFunc(rows, func(other imageRow) bool { return c.canJoin(other, row) }); same >= 0 {
+			// The joined row takes the later place, so that it follows the rows that tell of its pods.
 			row.keys = jsonvalue.Union(rows[same].keys, row.keys)
 			rows = slices.Delete(rows, same, same+1)
 		}
@@ -52,15 +54,17 @@ func (c Change) withoutRepetition(all []imageRow) []imageRow {
 
 // canJoin reports whether two rows say the same, and one line has room for all their names.
 func (c Change) canJoin(a, b imageRow) bool {
-	return a.imageChange == b.imageChange && len(strings.Join(c.names(jsonvalue.Union(a.keys, b.keys)), ", ")) <= width
+	return a.imageChange == b.imageChange && len(strings.Join(c.shortNames(jsonvalue.Union(a.keys, b.keys)), ", ")) <= listWidth
 }
 
+// line returns a text such as "Deployment api, web: nginx 1.28 -> 1.29; each restarts 2 pods".
 func (r imageRow) line(c Change) string {
-	line := fitting(c.names(r.keys), width) + ": " + r.image
+	line := joinFitting(c.shortNames(r.keys), listWidth) + ": " + r.image
 	switch {
 	case r.pods == "":
 		return line
 	case len(r.keys) > 1 && !strings.HasPrefix(r.pods, "pods "):
+		// "each" fits before "restarts 2 pods", but not before "pods keep the old image".
 		return line + "; each " + r.pods
 	}
 	return line + "; " + r.pods

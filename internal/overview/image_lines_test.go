@@ -65,7 +65,7 @@ func TestSharedImageLinesLoseNoName(t *testing.T) {
 	}
 	got := strings.Join(Of(complete(t, c, diff.Privacy{}), nil), "\n")
 	for key := range c.After {
-		if strings.Count(got, idOf(key).name) != 2 {
+		if strings.Count(got, parseKey(key).name) != 2 {
 			t.Errorf("%s is not named with both images:\n%s", key, got)
 		}
 	}

@@ -37,22 +37,23 @@ func (l *Labels) Without(changes []diff.Change, privacy diff.Privacy) []diff.Cha
 		case privacy.NoValues:
 			l.changes = append(l.changes, match[1]+" "+c.Verb())
 		default:
-			l.changes = append(l.changes, match[1]+" "+side(c.Before, "(none)")+" -> "+side(c.After, "(removed)"))
+			l.changes = append(l.changes, match[1]+" "+printSide(c.Before, "(none)")+" -> "+printSide(c.After, "(removed)"))
 		}
 	}
+
 	if len(others) < len(changes) {
 		l.objects++
 	}
 	return others
 }
 
-// side returns one side of a change as JSON, or the given text if there is no value. Masks have no quotes.
-func side(value any, absent string) string {
+// printSide returns one side of a change as JSON, or the given text if there is no value. Masks have no quotes.
+func printSide(value any, absent string) string {
 	switch {
 	case value == nil:
 		return absent
 	case diff.IsHidden(value):
-		return plain(value)
+		return asText(value)
 	}
 	return diff.JSON(value)
 }

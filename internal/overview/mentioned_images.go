@@ -30,18 +30,25 @@ func isImage(setting, text string) bool {
 	if match == nil {
 		return false
 	}
+
 	registry := match[1]
 	repository := match[2]
 	version := match[3]
 	const digits = "0123456789"
+
+	// An IP address is ruled out first, because the later cases would accept it.
 	switch {
 	case strings.Trim(repository, digits+".") == "":
+		// For example, "10.0.0.0/8:80".
 		return false
 	case imageSetting.MatchString(setting):
+		// For example, "--solver-image=busybox:stable".
 		return true
 	case registry != "" && strings.ContainsAny(version, digits):
+		// For example, "localhost:5000/agent:7". The taint above has no digit after its colon.
 		return true
 	}
+	// For example, "rancher/pause:3.6".
 	return strings.Contains(registry+repository, "/") && releaseTag.MatchString(version)
 }
 
@@ -53,7 +60,8 @@ func imagesIn(setting string, value any) (found []string) {
 			if strings.Contains(text, ":") && isImage(setting, text) {
 				found = append(found, text)
 			}
-			// In JSON, a colon stands alone between a key and its value.
+			// Each word may name the next one, as in "image: busybox:stable". In JSON, a colon stands alone between
+			// them.
 			if text != ":" {
 				setting = text
 			}
@@ -61,6 +69,7 @@ func imagesIn(setting string, value any) (found []string) {
 	case []any:
 		for _, item := range v {
 			found = append(found, imagesIn(setting, item)...)
+			// In a list of arguments, a flag names the items after it.
 			if flag, _ := item.(string); strings.HasPrefix(flag, "-") {
 				setting = flag
 			}
@@ -68,6 +77,7 @@ func imagesIn(setting string, value any) (found []string) {
 	case map[string]any:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
 			setting = key
+			// In an item of "env", the field "name" names the value.
 			if variable, ok := v["name"].(string); ok && key == "value" {
 				setting = variable
 			}
@@ -94,7 +104,8 @@ func isConfigMap(key string) bool { return strings.HasPrefix(key, "ConfigMap/") 
 // mentionChanges returns the former and the new image for each mention that changes, apart from the images of
 // containers. A mention has no fixed place, so the last part of the repository says which two belong together.
 func mentionChanges(s states, containersBefore, containersAfter map[string]any) (pairs [][2]any) {
-	only := func(these, others []string) (images []string) {
+	// onlyInFirst returns the images that others lacks, each once, and without those of containers.
+	onlyInFirst := func(these, others []string) (images []string) {
 		for _, image := range these {
 			isFurther := !slices.Contains(others, image) && !slices.Contains(images, image)
 			if isFurther && !hasImage(containersBefore, image) && !hasImage(containersAfter, image) {
@@ -103,35 +114,37 @@ func mentionChanges(s states, containersBefore, containersAfter map[string]any) 
 		}
 		return images
 	}
+
 	before := mentionedImages(s.key, s.before)
 	after := mentionedImages(s.key, s.after)
-	removed := only(before, after)
-	added := only(after, before)
-	removedCounts := countByShortName(removed)
-	addedCounts := countByShortName(added)
+	removed := onlyInFirst(before, after)
+	added := onlyInFirst(after, before)
+	removedCounts := countByBaseName(removed)
+	addedCounts := countByBaseName(added)
 
 	for _, image := range added {
 		pair := [2]any{nil, image}
 		// If a chart replaces server:1 by server:2 and server:2-gpu, nothing says which of them is the successor.
-		if name := shortName(image); addedCounts[name] == removedCounts[name] {
-			i := slices.IndexFunc(removed, func(former string) bool { return shortName(former) == name })
+		if name := baseName(image); addedCounts[name] == removedCounts[name] {
+			i := slices.IndexFunc(removed, func(former string) bool { return baseName(former) == name })
 			pair[0] = removed[i]
 			removed = slices.Delete(removed, i, i+1)
 		}
 		pairs = append(pairs, pair)
 	}
+
 	for _, image := range removed {
 		pairs = append(pairs, [2]any{image, nil})
 	}
 	return pairs
 }
 
-func shortName(image string) string { return path.Base(referenceOf(image).repository) }
+func baseName(image string) string { return path.Base(referenceOf(image).repository) }
 
-func countByShortName(images []string) map[string]int {
+func countByBaseName(images []string) map[string]int {
 	counts := map[string]int{}
 	for _, image := range images {
-		counts[shortName(image)]++
+		counts[baseName(image)]++
 	}
 	return counts
 }

@@ -16,33 +16,39 @@ var builtInNamespaces = []string{"default", "kube-node-lease", "kube-public", "k
 func (c Change) namespaceLines() []string {
 	used := map[string]bool{}
 	for key := range c.After {
+		// A patch needs an existing object, so its namespace exists.
 		if c.CreatesNamespaces && ParseEntry(c.Entries[key]).Verb != Patched {
-			used[idOf(key).namespace] = true
+			used[parseKey(key).namespace] = true
 		}
 	}
+	// A namespace that had objects before is not new.
 	for key := range c.Before {
-		delete(used, idOf(key).namespace)
+		delete(used, parseKey(key).namespace)
 	}
+
 	// The namespace of the component holds its record, so a create needs it under any policy.
 	used[c.Namespace] = c.Before == nil
 	for _, key := range c.adoptedKeys() {
 		if hasReliableNamespace(key) {
-			delete(used, idOf(key).namespace) // An object exists in it already.
+			delete(used, parseKey(key).namespace) // An object exists in it already.
 		}
 	}
+
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(used)), func(name string) bool {
 		_, contained := c.After["Namespace/"+name]
+		// The empty name is that of cluster-scoped objects. A Namespace in the manifests is listed as an object.
 		return !used[name] || name == "" || contained || slices.Contains(builtInNamespaces, name)
 	})
 	if len(names) == 0 {
 		return nil
 	}
-	return []string{fitting(phrase.Indented("Namespace ", names), width) + ": created if missing"}
+	return []string{joinFitting(phrase.Indented("Namespace ", names), listWidth) + ": created if missing"}
 }
 
-// hasReliableNamespace reports whether an object is certainly in the namespace that its key names. The key of a
-// custom resource follows its manifest, and charts also give namespaces to cluster-scoped objects.
+// hasReliableNamespace reports whether an object is certainly in the namespace that its key names. That holds for
+// built-in API groups, which include all without a dot. The key of a custom resource follows its manifest, and charts
+// also give namespaces to cluster-scoped objects.
 func hasReliableNamespace(key string) bool {
-	group := idOf(key).group
+	group := parseKey(key).group
 	return !strings.Contains(group, ".") || group == rbacGroup || group == "networking.k8s.io"
 }

@@ -8,7 +8,8 @@ import (
 	"strings"
 )
 
-// Order has a line for each wave in which objects change. It is empty if the order is of no interest.
+// Order has a line for each wave in which objects change. A wave is a set of objects that are applied together, and are
+// ready before the next wave begins. Order is empty if it is of no interest.
 type Order []string
 
 const orderTitle = "Order:"
@@ -26,9 +27,10 @@ func (c Change) OrderOf(writes []Write, total int) Order {
 	sorted := slices.SortedFunc(slices.Values(writes), func(a, b Write) int {
 		return cmp.Or(a.Wave-b.Wave, a.rank()-b.rank(), strings.Compare(a.Key, b.Key))
 	})
-	var waves groups[int]
+
+	var waves orderedGroups[int]
 	for _, write := range sorted {
-		name := c.name(write.Key)
+		name := c.shortName(write.Key)
 		if write.PurgedAfter == write.Wave {
 			name += " (then deleted)"
 		} else if write.PurgedAfter != 0 {
@@ -36,15 +38,17 @@ func (c Change) OrderOf(writes []Write, total int) Order {
 		}
 		waves.add(write.Wave, name)
 	}
+
 	var order Order
 	for _, wave := range waves.keys {
 		title := fmt.Sprintf("wave %d of %d: ", wave, total)
-		order = append(order, title+fitting(waves.values[wave], itemWidth-len(title)))
+		order = append(order, title+joinFitting(waves.values[wave], itemWidth-len(title)))
 	}
 	return order
 }
 
-// rank puts purged objects and workloads first, because a long line only counts its last objects.
+// rank puts the objects that the apply deletes again first, and then workloads. A long line names only its first
+// objects, and counts the others.
 func (w Write) rank() int {
 	switch {
 	case w.PurgedAfter != 0:

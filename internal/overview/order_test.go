@@ -28,7 +28,7 @@ func TestOrder(t *testing.T) {
 
 func TestAllPartsTogetherKeepTheLimit(t *testing.T) {
 	lines := slices.Concat(slices.Repeat([]string{"Line: a"}, 9), slices.Repeat([]string{"Part:", "  a", "  b", "  c"}, 7))
-	got := shortened(lines, maxLines-1)
+	got := shortenSections(lines, maxLines-1)
 	if text := strings.Join(got, "\n"); len(got) >= maxLines || strings.Count(text, "Part:") != 7 || strings.Count(text, "and 2 more") != 7 {
 		t.Errorf("got %d lines:\n%s", len(got), text)
 	}

@@ -26,6 +26,7 @@ var schemaTitles = []string{"removed", "stricter", "new default"}
 // addedTitle begins the line that counts the new fields.
 const addedTitle = "added"
 
+// lists returns the fields of s that hold paths, in the order of schemaTitles.
 func (s *Schema) lists() []*[]string {
 	return []*[]string{&s.Removed, &s.Stricter, &s.Defaults}
 }
@@ -65,7 +66,8 @@ func (c Change) SchemaAt(key, path string) (schema Schema, known bool) {
 	return schema, known
 }
 
-// schemaLines sums up the changes of all schemas. Versions tend to get the same fields, so they do not add up.
+// schemaLines sums up the changes of all CRDs' schemas. The versions of one CRD tend to get the same fields, so a field
+// counts only once for each CRD.
 func (c Change) schemaLines() []string {
 	var added int
 	var removed, stricter, defaults []string
@@ -79,19 +81,21 @@ func (c Change) schemaLines() []string {
 				Added:    max(all.Added, s.Added),
 			}
 		}
+
 		added += all.Added
 		if n := len(all.Removed); n > 0 {
-			removed = append(removed, fmt.Sprintf("%s (%d)", pluralOf(key), n))
+			removed = append(removed, fmt.Sprintf("%s (%d)", pluralOfCRD(key), n))
 		}
 		if n := len(all.Stricter); n > 0 {
-			stricter = append(stricter, fmt.Sprintf("%s (%d)", pluralOf(key), n))
+			stricter = append(stricter, fmt.Sprintf("%s (%d)", pluralOfCRD(key), n))
 		}
 		for _, path := range all.Defaults {
-			defaults = append(defaults, pluralOf(key)+" "+path)
+			defaults = append(defaults, pluralOfCRD(key)+" "+path)
 		}
 	}
-	lines := slices.Concat(listed("schemas lose fields", removed), listed("schemas get stricter", stricter),
-		listed("schemas get new defaults", defaults))
+
+	lines := slices.Concat(titledList("schemas lose fields", removed), titledList("schemas get stricter", stricter),
+		titledList("schemas get new defaults", defaults))
 	if added > 0 {
 		lines = append(lines, "schemas get "+phrase.Counted(added, "new field", "new fields"))
 	}

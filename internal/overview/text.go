@@ -6,22 +6,22 @@ import (
 	"strings"
 )
 
-// width is the length up to which a line of the overview lists things. It counts the rest.
-const width = 130
+// listWidth is the length up to which a line of the overview lists things. It counts the rest.
+const listWidth = 130
 
-// itemWidth is the same for lines that should fit into 120 columns, with Terraform's indentation and their count.
+// itemWidth is like listWidth, for lines that should fit into 120 columns with Terraform's indentation and their count.
 const itemWidth = 88
 
-// listed returns a title with as many items as fit on its line, but at least one. Without items, there is no line.
-func listed(title string, all []string) []string {
+// titledList returns a title with as many items as fit on its line, but at least one. Without items, there is no line.
+func titledList(title string, all []string) []string {
 	if len(all) == 0 {
 		return nil
 	}
-	return []string{title + ": " + fitting(all, width-len(title+": "))}
+	return []string{title + ": " + joinFitting(all, listWidth-len(title+": "))}
 }
 
-// fitting joins as many items as fit into a length, but at least one, and counts the rest.
-func fitting(all []string, room int) string {
+// joinFitting joins as many items as fit into a length, but at least one, and counts the rest.
+func joinFitting(all []string, room int) string {
 	line := all[0]
 	for i, item := range all[1:] {
 		if len(line)+len(item) > room {
@@ -51,12 +51,15 @@ type section struct {
 // omittedLine ends a section that does not name everything.
 const omittedLine = "  and %d more"
 
-// shortened returns at most limit lines. The longest sections give up their last items, and count them. A
-// single item takes one line with its title, if there is nothing else or no room.
-func shortened(lines []string, limit int) []string {
+// shortenSections shortens lines to a limit, as far as it can: each section keeps at least one line. The longest
+// sections give up their last items, and count them. A single item takes one line with its title, if there is nothing
+// else or no room.
+func shortenSections(lines []string, limit int) []string {
 	if len(lines) == 2 && strings.HasSuffix(lines[0], ":") {
-		return []string{joined(lines)}
+		// There is only one title with one item.
+		return []string{joinSection(lines)}
 	}
+
 	var sections []*section
 	for _, line := range lines {
 		if strings.HasPrefix(line, " ") {
@@ -66,23 +69,27 @@ func shortened(lines []string, limit int) []string {
 			sections = append(sections, &section{title: line})
 		}
 	}
+
 	height := len(lines)
 	for height > limit {
 		longest := slices.MaxFunc(sections, func(a, b *section) int { return len(a.items) - len(b.items) })
 		if len(longest.items) <= 1 {
 			break
 		}
+		// The first omitted item saves no line, because the count takes its place.
 		if longest.omitted > 0 {
 			height--
 		}
 		longest.omitLast()
 	}
+
+	// If that was not enough, join sections into one line each, beginning with the last.
 	var all []string
 	for _, s := range slices.Backward(sections) {
 		own := s.lines()
 		if height > limit {
 			height = height - len(own) + 1
-			own = []string{joined(own)}
+			own = []string{joinSection(own)}
 		}
 		all = append(own, all...)
 	}
@@ -97,8 +104,8 @@ func (s *section) lines() []string {
 	return lines
 }
 
-// joined returns the lines of a section as one.
-func joined(lines []string) string {
+// joinSection returns the lines of a section as one, such as "Title: a; b".
+func joinSection(lines []string) string {
 	text := lines[0]
 	for _, line := range lines[1:] {
 		if !strings.HasSuffix(text, ":") {
@@ -116,17 +123,18 @@ func (s *section) omitLast() {
 	if _, err := fmt.Sscanf(s.items[last], omittedLine, &n); err != nil {
 		n = 1
 	}
+
 	s.items = s.items[:last]
 	s.omitted = s.omitted + n
 }
 
-// groups collects values by key, and keeps the keys in the order of their first use.
-type groups[K comparable] struct {
+// orderedGroups collects values by key, and keeps the keys in the order of their first use.
+type orderedGroups[K comparable] struct {
 	keys   []K
 	values map[K][]string
 }
 
-func (g *groups[K]) add(key K, value string) {
+func (g *orderedGroups[K]) add(key K, value string) {
 	if g.values == nil {
 		g.values = map[K][]string{}
 	}

@@ -14,16 +14,17 @@ func newVolumes(s states) []string {
 	if s.before != nil {
 		return s.newHostPaths()
 	}
+
 	spec := jsonvalue.At(s.after, "spec")
 	var volumes []string
-	switch o := idOf(s.key); {
+	switch o := parseKey(s.key); {
 	case o.group == "" && o.kind == "PersistentVolumeClaim":
-		volumes = append(volumes, s.storage(spec, "resources", "requests", "storage"))
+		volumes = append(volumes, s.describeStorage(spec, "resources", "requests", "storage"))
 	case o.group == "" && o.kind == "PersistentVolume":
-		volumes = append(volumes, s.storage(spec, "capacity", "storage"))
+		volumes = append(volumes, s.describeStorage(spec, "capacity", "storage"))
 	}
 	for _, template := range jsonvalue.Items(jsonvalue.At(spec, "volumeClaimTemplates")) {
-		storage := s.storage(jsonvalue.At(template, "spec"), "resources", "requests", "storage")
+		storage := s.describeStorage(jsonvalue.At(template, "spec"), "resources", "requests", "storage")
 		volumes = append(volumes, storage+" for each pod")
 	}
 	return append(volumes, s.newHostPaths()...)
@@ -45,7 +46,7 @@ func (s states) newHostPaths() []string {
 		for _, volume := range listAt(s.after, list...) {
 			host := jsonvalue.At(volume, "hostPath")
 			if host != nil && !mayHaveBeenHostPath(diff.Reveal(volume), formerVolumes) {
-				paths = append(paths, strings.TrimSpace("host path "+s.shown(jsonvalue.At(host, "path"))))
+				paths = append(paths, strings.TrimSpace("host path "+s.printable(jsonvalue.At(host, "path"))))
 			}
 		}
 	}
@@ -55,38 +56,40 @@ func (s states) newHostPaths() []string {
 // mayHaveBeenHostPath reports whether one of the former volumes can be a host path with the same name or path.
 // A volume whose path changes does not count as new: the former path may be masked, and the new one can reveal it.
 func mayHaveBeenHostPath(volume any, formerVolumes []any) bool {
-	name := plain(jsonvalue.At(volume, "name"))
-	path := plain(maskedAt(volume, "hostPath", "path"))
+	name := asText(jsonvalue.At(volume, "name"))
+	path := asText(maskedAt(volume, "hostPath", "path"))
 
 	return slices.ContainsFunc(formerVolumes, func(former any) bool {
 		if maskedAt(former, "hostPath") == nil {
 			return false
 		}
-		formerName := plain(maskedAt(former, "name"))
-		formerPath := plain(maskedAt(former, "hostPath", "path"))
+		formerName := asText(maskedAt(former, "name"))
+		formerPath := asText(maskedAt(former, "hostPath", "path"))
 
 		// Equal masks can stand for different paths.
 		isOnlyRenamed := formerPath == path && !isMask(path)
+		// A masked name can be that of any volume.
 		return formerName == name || isMask(formerName) || isMask(name) || isOnlyRenamed
 	})
 }
 
-// storage describes a PVC or a volume by its spec, such as "8Gi of class fast". size leads to the quantity.
-func (s states) storage(spec any, size ...string) string {
-	text := s.shown(jsonvalue.At(spec, size...))
+// describeStorage describes a PVC or a volume by its spec, such as "8Gi of class fast". size leads to the quantity.
+func (s states) describeStorage(spec any, size ...string) string {
+	text := s.printable(jsonvalue.At(spec, size...))
 	if text == "" {
 		text = "storage"
 	}
-	if class := s.shown(jsonvalue.At(spec, "storageClassName")); class != "" {
+	if class := s.printable(jsonvalue.At(spec, "storageClassName")); class != "" {
 		text += " of class " + class
 	}
 	return text
 }
 
-// shown returns a value of the object as text. It is empty if no values are printed.
-func (s states) shown(value any) string {
-	if s.noValues {
+// printable returns a value of the object as text. It is empty if no values are printed, as with plan_details =
+// "fields".
+func (s states) printable(value any) string {
+	if s.hideValues {
 		return ""
 	}
-	return plain(value)
+	return asText(value)
 }

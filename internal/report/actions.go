@@ -22,10 +22,12 @@ type outputChange struct {
 	Actions []string `json:"actions"`
 }
 
-// actionOf returns the action of a resource, or "" if the apply does not change it.
+// actionOf returns one word for the actions that Terraform plans for a resource or output, or "" if the apply does not
+// change it. Two actions are the halves of a replacement, in either order.
 func actionOf(actions []string) string {
 	switch {
 	case len(actions) == 2 && slices.Contains(actions, "forget"):
+		// The former resource is forgotten instead of deleted, so this is no ordinary replacement.
 		return actionForgetAndCreate
 	case len(actions) == 2:
 		return "replace"
@@ -58,8 +60,8 @@ func (r *Report) addActions(p plan) {
 	}
 }
 
-// othersWith counts the other resources with an action.
-func (r *Report) othersWith(action string) (n int) {
+// countOthersWith counts the other resources with an action.
+func (r *Report) countOthersWith(action string) (n int) {
 	for _, other := range r.Others {
 		if other.Action == action {
 			n++

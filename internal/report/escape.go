@@ -8,27 +8,30 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// inline returns Markdown that shows a text as code, in a paragraph or in a table. Inside code,
+// inlineCode returns Markdown that shows a text as code, in a paragraph or in a table. Inside code,
 // neither Markdown nor mentions and links have an effect.
-func inline(text string) string {
+func inlineCode(text string) string {
 	text = phrase.Visible(text)
+	// Backticks only do for a simple text. They cannot be empty, and may drop the spaces at its ends.
 	if text != "" && text == strings.TrimSpace(text) && !strings.ContainsAny(text, "`|\\\t") {
 		return "`" + text + "`"
 	}
+
 	// A table ends a cell at a pipe even inside backticks. Character references have no such effect.
-	return "<code>" + references(text) + "</code>"
+	return "<code>" + asCharacterReferences(text) + "</code>"
 }
 
-// prose returns Markdown that shows a text as it is. GitHub and GitLab look for mentions and
+// escapeProse returns Markdown that shows a text as it is. GitHub and GitLab look for mentions and
 // references to issues in the rendered text, so an invisible space separates their signs from names.
-func prose(text string) string {
+func escapeProse(text string) string {
+	// These are the character references of "@", "#" and "!", and of a zero-width space.
 	separateSigns := strings.NewReplacer("&#64;", "&#64;&#8203;", "&#35;", "&#35;&#8203;", "&#33;", "&#33;&#8203;")
-	return separateSigns.Replace(references(phrase.Visible(text)))
+	return separateSigns.Replace(asCharacterReferences(phrase.Visible(text)))
 }
 
-// references replaces each character that can have a meaning in Markdown or HTML by a character
+// asCharacterReferences replaces each character that can have a meaning in Markdown or HTML by a character
 // reference.
-func references(text string) string {
+func asCharacterReferences(text string) string {
 	var b strings.Builder
 	for _, r := range text {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(" .,-/()", r) {
@@ -40,13 +43,14 @@ func references(text string) string {
 	return b.String()
 }
 
-// fenced returns a block of code that its content cannot end. GitLab executes lines that begin with
-// a slash, so these are indented.
-func fenced(language, content string) string {
+// codeBlock returns a block of code that its content cannot end. GitLab executes lines that begin with a slash, such as
+// "/merge", so these are indented.
+func codeBlock(language, content string) string {
 	fence := "```"
 	for strings.Contains(content, fence) {
 		fence += "`"
 	}
+
 	content = strings.ReplaceAll("\n"+strings.TrimSuffix(content, "\n"), "\n/", "\n /")
 	return fence + language + content + "\n" + fence + "\n"
 }

@@ -15,11 +15,11 @@ type Field struct {
 	Lines []diff.Line
 }
 
-// compared compares two objects as the attribute "objects" has them. An object that does not
-// exist is "". There are no changes if the attribute has only digests.
-func compared(before, after string, privacy diff.Privacy) []diff.Change {
-	was, wasObject := decoded(before)
-	is, isObject := decoded(after)
+// compareObjects compares two objects as the attribute "objects" has them, with their secrets hidden. An object that
+// does not exist is "". There are no changes if a text is no JSON object, such as a digest.
+func compareObjects(before, after string, privacy diff.Privacy) []diff.Change {
+	was, wasObject := decodeObject(before)
+	is, isObject := decodeObject(after)
 	if !wasObject || !isObject {
 		return nil
 	}
@@ -31,8 +31,10 @@ func fieldsOf(changes []diff.Change, privacy diff.Privacy) []Field {
 	var fields []Field
 	for _, c := range changes {
 		switch name := c.Path.String(); {
-		case slices.Contains(identity, name):
+		case slices.Contains(identityFields, name):
+			// The ID above the fields says that already.
 		case privacy.NoValues:
+			// As with plan_details = "fields", only say "added", "changed" or "removed".
 			fields = append(fields, Field{name, []diff.Line{{Sign: " ", Text: c.Verb()}}})
 		default:
 			fields = append(fields, Field{name, lineDiff(c)})
@@ -41,10 +43,11 @@ func fieldsOf(changes []diff.Change, privacy diff.Privacy) []Field {
 	return fields
 }
 
-// identity lists the fields that the ID of an object has already, or that its kind implies.
-var identity = []string{".kind", ".metadata.name", ".metadata.namespace"}
+// identityFields lists the fields that the ID of an object has already, or that its kind implies.
+var identityFields = []string{".kind", ".metadata.name", ".metadata.namespace"}
 
-// inOneList joins the fields of a new object that take one line each. The list has no path.
+// inOneList joins the fields of a new object that take one line each. The list has no path, and comes before the longer
+// fields.
 func inOneList(fields []Field) []Field {
 	var list Field
 	var long []Field
@@ -57,6 +60,7 @@ func inOneList(fields []Field) []Field {
 			list.Lines = append(list.Lines, diff.Line{Sign: line.Sign, Text: phrase.Visible(f.Path) + ": " + line.Text})
 		}
 	}
+
 	if len(list.Lines) > 0 {
 		long = append([]Field{list}, long...)
 	}
@@ -72,27 +76,35 @@ func removeSigns(fields []Field) {
 	}
 }
 
-// lineDiff prints both sides of a change. Texts of several lines are compared line by line, and lists item by item.
+// lineDiff prints both sides of a change, in the first form that gives any lines.
 func lineDiff(c diff.Change) []diff.Line {
 	var lines []diff.Line
+
+	// A text of several lines is compared line by line, also if it is new or removed.
 	from, wasText := c.Before.(string)
 	to, isText := c.After.(string)
 	onlyTexts := (wasText || c.Before == nil) && (isText || c.After == nil)
 	if onlyTexts && strings.Contains(from+to, "\n") {
 		lines = c.Lines(textLines(from), textLines(to))
 	}
+
+	// Two lists are compared item by item.
 	was := diff.ItemLines(c.Before)
 	is := diff.ItemLines(c.After)
 	if len(was) > 0 && len(is) > 0 {
 		lines = c.Lines(was, is)
 	}
 	if len(lines) == 0 && c.HidesContext() && c.Verb() == "changed" {
+		// The value has a text of several lines that is masked in part. The forms below would print its unchanged
+		// lines, which may have a second secret that no search has recognised.
 		return []diff.Line{{Sign: " ", Text: c.Verb()}}
 	}
 	if len(lines) == 0 && wasText && isText {
+		// Of a long line, only the changed parts are printed.
 		lines = diff.Excerpts(diff.JSON(from), diff.JSON(to))
 	}
 	if len(lines) == 0 {
+		// Any other value is printed as a whole.
 		if c.Before != nil {
 			lines = append(lines, diff.Line{Sign: "-", Text: diff.JSON(c.Before)})
 		}
@@ -100,6 +112,7 @@ func lineDiff(c diff.Change) []diff.Line {
 			lines = append(lines, diff.Line{Sign: "+", Text: diff.JSON(c.After)})
 		}
 	}
+
 	for i := range lines {
 		lines[i].Text = phrase.Visible(lines[i].Text)
 	}
@@ -114,8 +127,9 @@ func textLines(text string) []string {
 	return strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 }
 
-// decoded reads the JSON of an object. An empty text stands for one that does not exist.
-func decoded(text string) (value any, ok bool) {
+// decodeObject reads the JSON of an object. An empty text stands for one that does not exist, and gives nil. ok is
+// false for any other text that is no JSON object.
+func decodeObject(text string) (value any, ok bool) {
 	value = jsonvalue.Object(text)
 	return value, value != nil || text == ""
 }

@@ -28,7 +28,7 @@ func TestListsAreComparedByItem(t *testing.T) {
 }
 
 func TestPasswordsInTextsAreHidden(t *testing.T) {
-	changes := compared(`{"file": "a = 1\npassword = hunter2"}`, `{"file": "a = 1\npassword = hunter3"}`, diff.Privacy{})
+	changes := compareObjects(`{"file": "a = 1\npassword = hunter2"}`, `{"file": "a = 1\npassword = hunter3"}`, diff.Privacy{})
 	want := []diff.Line{{Sign: "-", Text: "password = (sensitive #1)"}, {Sign: "+", Text: "password = (sensitive #2)"}}
 	if got := fieldsOf(changes, diff.Privacy{})[0].Lines; !slices.Equal(got, want) {
 		t.Errorf("got %q", got)

@@ -70,7 +70,7 @@ func TestMarkdownIsInert(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(cells) != 24 || cells[7] != inline(h) || cells[22] != inline(h) {
+		if len(cells) != 24 || cells[7] != inlineCode(h) || cells[22] != inlineCode(h) {
 			t.Errorf("%q: the tables have the cells %q", h, cells)
 		}
 		if html := page(t, r); strings.Contains(html, "<script") || strings.Contains(html, "<img") {
@@ -91,7 +91,7 @@ func hostileReport(h string) *Report {
 			Overview: []string{phrase.Visible(h)}, Labels: phrase.Visible(h),
 			Version: h, Concerns: []overview.Concern{{Risk: overview.RiskData, Text: h}, {Risk: overview.RiskRights, Text: h}},
 			Objects: []Object{{ID: h, Action: "update", Summary: h, Fields: append(
-				fieldsOf(compared(`{"a":""}`, "{\"a\":"+encodedForTest(h)+"}", diff.Privacy{}), diff.Privacy{}),
+				fieldsOf(compareObjects(`{"a":""}`, "{\"a\":"+encodedForTest(h)+"}", diff.Privacy{}), diff.Privacy{}),
 				Field{Path: h, Lines: lineDiff(diff.Change{Before: "x\n", After: h + "\n" + h})})}},
 		}, {Resource: Resource{Address: h, Action: "update"}, Note: "No object changes."}},
 	}

@@ -20,7 +20,7 @@ const noteLength = 400
 type block struct {
 	open, end string
 	parts     []*part
-	printed   bool
+	isPrinted bool
 }
 
 // part is the smallest piece of text that can be left out.
@@ -28,7 +28,8 @@ type part struct {
 	// text is the complete text, and short replaces it if there is no room.
 	text, short string
 	kind        kind
-	printed     string
+	// printedText is text or short, or empty while the part has got no room.
+	printedText string
 }
 
 // kind says what a part describes. Parts of an earlier kind are printed before those of a later one
@@ -50,7 +51,7 @@ const (
 // Markdown prints the report for a comment of at most limit bytes. If the report is longer, it
 // leaves out details first, and says so.
 func (r *Report) Markdown(limit int) string {
-	head := fmt.Sprintf("## %s\n\n%s\n\n", prose(cmp.Or(r.Title, "Terraform plan")), r.Headline())
+	head := fmt.Sprintf("## %s\n\n%s\n\n", escapeProse(cmp.Or(r.Title, "Terraform plan")), r.Headline())
 	sections := r.Sections()
 	blocks := []*block{
 		messageBlock("❌", kindError, r.Errors()),
@@ -64,7 +65,9 @@ func (r *Report) Markdown(limit int) string {
 		blocks = append(blocks, &block{parts: []*part{{text: deletionNote + "\n\n", kind: kindHeading}}})
 	}
 	blocks = append(blocks, r.otherBlock())
-	omitted := fit(blocks, limit-len(head)-noteLength)
+
+	omitted := selectParts(blocks, limit-len(head)-noteLength)
+
 	var b strings.Builder
 	b.WriteString(head)
 	for _, block := range blocks {
@@ -79,20 +82,20 @@ func (r *Report) Markdown(limit int) string {
 
 // String returns what is printed of the block.
 func (b *block) String() string {
-	if !b.printed {
+	if !b.isPrinted {
 		return ""
 	}
 	var text strings.Builder
 	text.WriteString(b.open)
 	for _, p := range b.parts {
-		text.WriteString(p.printed)
+		text.WriteString(p.printedText)
 	}
 	text.WriteString(b.end)
 	return text.String()
 }
 
-// fit selects the parts that are printed in the available room, and describes what is left out.
-func fit(blocks []*block, room int) (omitted string) {
+// selectParts selects the parts that are printed in the available room, and describes what is left out.
+func selectParts(blocks []*block, room int) (omitted string) {
 	type placed struct {
 		*part
 		*block
@@ -103,14 +106,17 @@ func fit(blocks []*block, room int) (omitted string) {
 			all = append(all, placed{part, block})
 		}
 	}
+
+	// show prints a part with a text if there is room. A longer text only costs the difference, and the first part of a
+	// block also pays for the block's beginning and end.
 	show := func(p placed, text string) {
-		cost := len(text) - len(p.part.printed)
-		if !p.block.printed {
+		cost := len(text) - len(p.part.printedText)
+		if !p.block.isPrinted {
 			cost += len(p.open) + len(p.end)
 		}
 		if cost <= room {
-			p.part.printed = text
-			p.block.printed = true
+			p.part.printedText = text
+			p.block.isPrinted = true
 			room -= cost
 		}
 	}
@@ -121,12 +127,16 @@ func fit(blocks []*block, room int) (omitted string) {
 			}
 		}
 	}
+
+	// First comes what every report needs: the titles of errors, the table of components, and the titles of warnings.
 	short := func(p *part) string { return p.short }
 	showOf(kindError, short)
 	showOf(kindRow, short)
 	showOf(kindRow, func(p *part) string { return p.text })
 	showOf(kindMessage, short)
-	// The smallest diffs come first, so that as many as possible are printed.
+
+	// Then all parts get their complete text, kind by kind. The smallest diffs come first, so that as many as possible
+	// are printed.
 	slices.SortStableFunc(all, func(a, b placed) int {
 		if a.kind == kindFields && b.kind == kindFields {
 			return cmp.Compare(len(a.text), len(b.text))
@@ -136,7 +146,7 @@ func fit(blocks []*block, room int) (omitted string) {
 	missing := map[kind]int{}
 	for _, p := range all {
 		show(p, p.text)
-		if p.part.printed != p.text {
+		if p.part.printedText != p.text {
 			missing[p.kind]++
 		}
 	}
@@ -168,14 +178,14 @@ func leftOut(missing map[kind]int) string {
 
 const warningSign = "⚠️"
 
-// messageBlock returns messages with their details, unfolded.
+// messageBlock returns messages with their details, unfolded. The short form of a message is its title.
 func messageBlock(sign string, of kind, messages []Message) *block {
 	all := &block{}
 	for _, m := range messages {
-		title := sign + " " + prose(m.Summary)
+		title := sign + " " + escapeProse(m.Summary)
 		p := &part{text: title + "\n\n", short: title + "\n\n", kind: of}
 		if detail := m.Text(); detail != "" {
-			code := fenced("text", wrapped(detail, ""))
+			code := codeBlock("text", wrapLines(detail, ""))
 			p.text = "<details open><summary>" + title + "</summary>\n\n" + code + "\n</details>\n\n"
 		}
 		all.parts = append(all.parts, p)
@@ -183,18 +193,19 @@ func messageBlock(sign string, of kind, messages []Message) *block {
 	return all
 }
 
-// columns is the number of visible characters in a line of code in a comment on GitHub, which does
+// commentColumns is the number of visible characters in a line of code in a comment on GitHub, which does
 // not wrap code.
-const columns = 100
+const commentColumns = 100
 
-// wrapped breaks long lines between words. The new lines are indented like the long one, and then by hanging.
-func wrapped(text, hanging string) string {
+// wrapLines breaks long lines between words. The new lines are indented like the long one, and then by hanging.
+func wrapLines(text, hanging string) string {
 	var lines []string
 	for line := range strings.SplitSeq(text, "\n") {
 		indent := line[:len(line)-len(strings.TrimLeft(line, " "))] + hanging
-		for len(line) > columns {
-			end := strings.LastIndex(line[:columns+1], " ")
+		for len(line) > commentColumns {
+			end := strings.LastIndex(line[:commentColumns+1], " ")
 			if end <= len(indent) {
+				// A word is longer than a line, and stays whole.
 				break
 			}
 			lines = append(lines, line[:end])
@@ -205,84 +216,94 @@ func wrapped(text, hanging string) string {
 	return strings.Join(lines, "\n")
 }
 
-// componentTable returns a table with one row for each component. The short form of a row only has what it takes away.
+// componentTable returns a table with one row for each component. The short form of a row lacks the counts of objects,
+// and has only the grave concerns, such as deletions and downtime.
 func componentTable(sections []Section) *block {
 	table := &block{
 		open: "| Action | Component | Version | Restarts | Look at | Objects |\n| --- | --- | --- | --- | --- | --- |\n",
 		end:  "\n",
 	}
+
 	for _, s := range sections {
 		var counts, concerns, grave []string
 		for _, count := range s.Counts() {
-			text := strings.ReplaceAll(prose(count.String()), " ", "&nbsp;")
+			text := strings.ReplaceAll(escapeProse(count.String()), " ", "&nbsp;")
 			if count.Destroys() {
 				text = "**" + text + "**"
 			}
 			counts = append(counts, text)
 		}
+
 		for _, concern := range s.Concerns {
 			// A name in a concern, such as the host of an Ingress, would become a link outside of code.
-			text := inline(concern.Text)
+			text := inlineCode(concern.Text)
 			if isGrave(concern) {
 				text = "**" + text + "**"
 				grave = append(grave, text)
 			}
 			concerns = append(concerns, text)
 		}
+
 		var version string
 		if s.Version != "" {
-			version = inline(s.Version)
+			version = inlineCode(s.Version)
 		}
+		// A note says why no objects are listed.
 		objects := cmp.Or(s.Note, strings.Join(counts, ", "))
-		text := row(s.Action, s.Address, version, s.RestartedPods(), strings.Join(concerns, "; "), objects)
-		short := row(s.Action, s.Address, version, s.RestartedPods(), strings.Join(grave, "; "), "…")
+		text := tableRow(s.Action, s.Address, version, s.RestartedPods(), strings.Join(concerns, "; "), objects)
+		short := tableRow(s.Action, s.Address, version, s.RestartedPods(), strings.Join(grave, "; "), "…")
 		table.parts = append(table.parts, &part{text: text, short: short, kind: kindRow})
 	}
 	return table
 }
 
-// row returns the line of a table about a component or an object. The further cells are Markdown.
-func row(action, name string, cells ...string) string {
+// tableRow returns the line of a table about a component or an object. The further cells are Markdown.
+func tableRow(action, name string, cells ...string) string {
 	sign := cmp.Or(signs[action], "⚪")
-	unbrokenAction := strings.ReplaceAll(prose(action), " ", "&nbsp;")
-	return fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", sign, unbrokenAction, inline(name), strings.Join(cells, " | "))
+	unbrokenAction := strings.ReplaceAll(escapeProse(action), " ", "&nbsp;")
+	return fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", sign, unbrokenAction, inlineCode(name), strings.Join(cells, " | "))
 }
 
 // blocks returns the overview of a component, the table of its objects, their changed fields, and the manifests of
 // adopted objects.
 func (s Section) blocks() []*block {
-	heading := fmt.Sprintf("### %s %s\n\n", prose(capitalised(s.Action)), inline(s.Address))
+	heading := fmt.Sprintf("### %s %s\n\n", escapeProse(capitalised(s.Action)), inlineCode(s.Address))
 	if lead := s.Lead(); lead != "" {
 		heading += lead + "\n\n"
 	}
+
 	table := &block{open: "| Action | Object | Details |\n| --- | --- | --- |\n", end: "\n"}
 	if s.Folded {
 		table.open = "<details><summary>Objects</summary>\n\n" + table.open
 		table.end = "\n</details>\n\n"
 	}
-	folded := &block{open: "<details><summary>Changed fields</summary>\n\n", end: "</details>\n\n"}
+	fields := &block{open: "<details><summary>Changed fields</summary>\n\n", end: "</details>\n\n"}
 	manifests := &block{open: "<details><summary>Manifests of adopted objects</summary>\n\n", end: "</details>\n\n"}
+
 	for _, o := range s.Rows() {
-		table.parts = append(table.parts, &part{text: row(o.Action, o.ID, o.remarks()), kind: kindObject})
+		table.parts = append(table.parts, &part{text: tableRow(o.Action, o.ID, o.remarks()), kind: kindObject})
 		if len(o.Fields) > 0 {
-			text := inline(o.ID) + "\n" + fenced("diff", o.diff()) + "\n"
-			list := folded
+			text := inlineCode(o.ID) + "\n" + codeBlock("diff", o.diff()) + "\n"
+			list := fields
 			if o.IsAdopted() {
+				// A saved plan lacks the live object, so these fields are the whole manifest, and no changes.
 				list = manifests
 			}
 			list.parts = append(list.parts, &part{text: text, kind: kindFields})
 		}
 	}
 	if s.Labels != "" {
-		text := fenced("text", wrapped(s.Labels, "    ")) + "\n"
-		folded.parts = append(folded.parts, &part{text: text, kind: kindFields})
+		// One line sums up the version labels of all objects, such as helm.sh/chart.
+		text := codeBlock("text", wrapLines(s.Labels, "    ")) + "\n"
+		fields.parts = append(fields.parts, &part{text: text, kind: kindFields})
 	}
+
 	opening := &block{parts: []*part{{text: heading, kind: kindHeading}}}
 	if len(s.Overview) > 0 {
-		text := fenced("text", wrapped(strings.Join(s.Overview, "\n"), "    ")) + "\n"
+		text := codeBlock("text", wrapLines(strings.Join(s.Overview, "\n"), "    ")) + "\n"
 		opening.parts = append(opening.parts, &part{text: text, kind: kindOverview})
 	}
-	return []*block{opening, table, folded, manifests}
+	return []*block{opening, table, fields, manifests}
 }
 
 // signs mark the actions with colours.
@@ -296,18 +317,18 @@ var signs = map[string]string{
 	"create":             "🟢",
 }
 
-// remarks returns further information about an object for reviewers.
+// remarks returns the column "Details" of an object: its restarts, its drift, and its first changed fields.
 func (o Object) remarks() string {
 	var remarks []string
 	if o.Restarts != "" {
-		remarks = append(remarks, "**restarts "+prose(o.Restarts)+"**")
+		remarks = append(remarks, "**restarts "+escapeProse(o.Restarts)+"**")
 	}
 	if o.Drift != "" {
-		remarks = append(remarks, prose(o.Drift)+" since the last apply")
+		remarks = append(remarks, escapeProse(o.Drift)+" since the last apply")
 	}
 	if fields := o.ShortFields(); len(fields) > 0 {
 		for i := range fields {
-			fields[i] = inline(fields[i])
+			fields[i] = inlineCode(fields[i])
 		}
 		remarks = append(remarks, strings.Join(fields, ", "))
 	}
@@ -318,6 +339,7 @@ func (o Object) remarks() string {
 func (o Object) diff() string {
 	var b strings.Builder
 	for _, field := range o.Fields {
+		// The short fields of a new object share a list without a path.
 		if field.Path != "" {
 			fmt.Fprintf(&b, "@@ %s @@\n", phrase.Visible(field.Path))
 		}
@@ -332,7 +354,7 @@ func (o Object) diff() string {
 func (r *Report) otherBlock() *block {
 	all := &block{open: "<details><summary>Other resources</summary>\n\n", end: "\n</details>\n\n"}
 	for _, o := range r.Others {
-		text := "- " + prose(o.Action) + " " + inline(o.Address) + "\n"
+		text := "- " + escapeProse(o.Action) + " " + inlineCode(o.Address) + "\n"
 		all.parts = append(all.parts, &part{text: text, kind: kindOther})
 	}
 	return all

@@ -45,8 +45,10 @@ func (r *Report) SetMessages(messages []Message) {
 	if !slices.ContainsFunc(messages, Message.IsError) {
 		return
 	}
-	// The older plan may have failed, too.
-	isOlder := !r.planned.IsZero() && r.planned.Before(messages[0].RunBegan.Truncate(time.Second))
+
+	// The run has failed. So a plan that is not marked as failed is from an earlier run. One that is marked can be
+	// older too, which only its time tells.
+	isOlder := !r.plannedAt.IsZero() && r.plannedAt.Before(messages[0].RunBegan.Truncate(time.Second))
 	if !r.Incomplete || isOlder {
 		r.Components = nil
 		r.Others = nil
@@ -78,6 +80,8 @@ func ReadMessages(from io.Reader) ([]Message, error) {
 	reader := asUTF8(from)
 	isLog := false
 	hasRun := false
+
+	// isLog means that any line was an entry in JSON, and hasRun that one was more than Terraform's version.
 	for {
 		line, err := reader.ReadBytes('\n')
 		var entry struct {
@@ -87,15 +91,19 @@ func ReadMessages(from io.Reader) ([]Message, error) {
 		}
 		if json.Unmarshal(line, &entry) == nil && entry.Type != "" {
 			if !isLog {
+				// This is the first entry.
 				began, _ = time.Parse(time.RFC3339, entry.Time) // Without a time, no plan counts as older.
 			}
 			entry.Diagnostic.RunBegan = began
 			isLog = true
 			hasRun = hasRun || entry.Type != "version"
+			// Equal messages are listed once.
 			if entry.Type == "diagnostic" && !slices.Contains(messages, entry.Diagnostic) {
 				messages = append(messages, entry.Diagnostic)
 			}
 		}
+
+		// The error is checked last, because a last line without a line break comes together with io.EOF.
 		switch {
 		case errors.Is(err, io.EOF) && !isLog:
 			return nil, errors.New("the log is not the output of terraform plan -json")
@@ -112,7 +120,8 @@ func ReadMessages(from io.Reader) ([]Message, error) {
 // Text returns the detail of the message, and the resource and line that it is about.
 func (m Message) Text() string {
 	lines := textLines(m.Detail)
-	// Terraform does not wrap lines that begin with a space. If all of them do, it has no other meaning.
+	// The provider may indent every line, because Terraform does not wrap those that begin with a space. That space is
+	// removed.
 	indented := !slices.ContainsFunc(lines, func(line string) bool { return line != "" && line[0] != ' ' })
 	for i, line := range lines {
 		if indented {
@@ -120,27 +129,31 @@ func (m Message) Text() string {
 		}
 		lines[i] = phrase.Visible(line)
 	}
+
 	var origin []string
 	if m.Address != "" {
 		origin = append(origin, "Resource: "+phrase.Visible(m.Address))
 	}
-	// A warning about a resource is mostly about the cluster, not about a line.
+	// A warning about a resource is mostly about the cluster, so it gets no file and line.
 	if m.Place.File != "" && (m.IsError() || m.Address == "") {
 		origin = append(origin, fmt.Sprintf("File: %s, line %d", phrase.Visible(m.Place.File), m.Place.Start.Line))
 	}
+
 	if len(origin) > 0 {
 		lines = append(append(lines, ""), origin...)
 	}
+	// Without a detail, the origin needs no empty line before it.
 	return strings.TrimPrefix(strings.Join(lines, "\n"), "\n")
 }
 
 // Errors returns the errors among the messages.
-func (r *Report) Errors() []Message { return r.messages(Message.IsError) }
+func (r *Report) Errors() []Message { return r.redactedMessages(Message.IsError) }
 
 // Warnings returns the warnings among the messages.
-func (r *Report) Warnings() []Message { return r.messages(Message.isWarning) }
+func (r *Report) Warnings() []Message { return r.redactedMessages(Message.isWarning) }
 
-func (r *Report) messages(choose func(Message) bool) []Message {
+// redactedMessages returns copies of the chosen messages, without the secrets of any component.
+func (r *Report) redactedMessages(choose func(Message) bool) []Message {
 	var found []Message
 	for _, m := range r.Messages {
 		if choose(m) {

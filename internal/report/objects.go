@@ -7,19 +7,21 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// comparison describes the objects of one component.
+// comparison describes the objects of one component, from its attributes before and after the apply. "objects" has the
+// JSON of each object. "changes" has an entry for each, such as "updated (2): .spec.replicas".
 type comparison struct {
 	resourceChange
 	before, after attributes
 	change        overview.Change
-	labels        overview.Labels
+	// labels collects the changed version labels, such as helm.sh/chart, so that those of all objects take one line.
+	labels overview.Labels
 }
 
-// objects returns the objects that the apply touches. Deleted objects come first.
-func (r *comparison) objects() []Object {
+// touchedObjects returns the objects that the apply touches. Deleted objects come first.
+func (r *comparison) touchedObjects() []Object {
 	var objects []Object
-	for _, id := range r.ids(r.before, r.after) {
-		if o := r.object(id); o.Action != "" {
+	for _, id := range r.objectIDs(r.before, r.after) {
+		if o := r.describeObject(id); o.Action != "" {
 			objects = append(objects, o)
 		}
 	}
@@ -27,100 +29,121 @@ func (r *comparison) objects() []Object {
 	return objects
 }
 
-// object describes what happens to one object. The action is empty if nothing happens.
-func (r *comparison) object(id string) Object {
+// describeObject describes what happens to one object. The action is empty if nothing happens.
+func (r *comparison) describeObject(id string) Object {
 	o := Object{ID: id}
 	before := r.before
 	after := r.after
-	was := before.Changes[id]
-	is := after.Changes[id]
-	if verb := overview.ParseEntry(was).Verb; verb == overview.Drifted || verb == overview.Missing {
+	entryBefore := before.Changes[id]
+	entryAfter := after.Changes[id]
+	if verb := overview.ParseEntry(entryBefore).Verb; verb == overview.Drifted || verb == overview.Missing {
 		o.Drift = verb.String()
 	}
+
 	_, stays := after.Objects[id]
 	_, existed := before.Objects[id]
-	undecided := isMarked(r.Change.AfterUnknown, "changes", id)
+	entryUnknown := isMarked(r.Change.AfterUnknown, "changes", id)
 	replaced := actionOf(r.Change.Actions) == "replace"
+
+	// The unknown cases come first: the plan's JSON omits unknown values, so such an object would look removed.
 	switch {
-	case isMarked(r.Change.AfterUnknown, "objects", id), undecided && existed && !replaced:
+	case isMarked(r.Change.AfterUnknown, "objects", id), entryUnknown && existed && !replaced:
+		// The content is unknown, or whether an existing object changes. A replacement recreates it in any case.
 		o.Action = actionUnknown
 		return o
-	case undecided && !existed:
+	case entryUnknown && !existed:
+		// Only the apply can tell whether the new object exists already, as in a cluster that the run creates.
 		o.Action = "create or adopt"
 	case slices.Contains(r.change.Staying, id):
+		// The object is orphaned. It also counts as removed, so this must precede the next case.
 		o.Action = actionLeave
 		return o
-	case isRemoved(is, stays):
-		o.Action = removal(was, is, existed)
+	case isRemoved(entryAfter, stays):
+		o.Action = removalAction(entryBefore, entryAfter, existed)
 	case existed && stays && replaced:
+		// Terraform deletes the whole component, and creates it again.
 		o.Action = "recreate"
-	case was == is && before.Objects[id] == after.Objects[id]:
+	case entryBefore == entryAfter && before.Objects[id] == after.Objects[id]:
 		return o
-	case was == is:
-		// The attribute "changes" leaves out such objects.
+	case entryBefore == entryAfter:
+		// Only version labels change, for which an object keeps its entry in "changes".
 		o.Action = "update"
 		o.Summary = onlyLabels
 	default:
-		entry := overview.ParseEntry(is)
+		entry := overview.ParseEntry(entryAfter)
 		if entry.Verb == overview.Recreated && r.change.OnlyRunsAgain(id) {
 			entry.Verb = overview.RanAgain // Helm, too, creates the ServiceAccount of a hook anew for each run.
 		}
+		// A verb without words of its own, as from a newer provider, is printed as it is.
 		o.Action = cmp.Or(entry.Verb.Action(), entry.Verb.String())
 		o.Summary = entry.Fields
 		o.Restarts = restartedPods(entry)
 	}
-	o.Fields = r.fields(id)
+
+	o.Fields = r.changedFields(id)
 	if o.IsAdopted() {
+		// A saved plan lacks the live object, so the fields are the manifest, and no additions.
 		removeSigns(o.Fields)
 	}
 	return o
 }
 
-// fields returns the changed fields of an object. Those of a deleted one are only its permissions.
-func (r *comparison) fields(id string) []Field {
+// changedFields returns the changed fields of an object. Those of a deleted one are only its permissions.
+func (r *comparison) changedFields(id string) []Field {
 	before := r.before.Objects[id]
 	after := r.after.Objects[id]
 	privacy := r.change.Privacy(id)
-	if r.hides(id) || r.after.Objects == nil {
+	if r.isObjectSensitive(id) || r.after.Objects == nil {
+		// Objects is nil in a destroy, and if the plan knows the content of no object.
 		return nil
 	}
+
+	// For a role or binding, what it gains and loses replaces the diff of its rules and subjects.
 	permissions := r.change.Permissions(id)
 	if after == "" {
 		return permissionFields(permissions, false)
 	}
-	changes, same := permissions.Without(compared(before, after, privacy))
+	changes, same := permissions.Without(compareObjects(before, after, privacy))
 	if before == "" {
+		// The object is new.
 		return append(permissionFields(permissions, false), inOneList(fieldsOf(changes, privacy))...)
 	}
+
 	fields := fieldsOf(r.labels.Without(changes, privacy), privacy)
 	r.quoteLongTexts(id, changes, fields)
 	for i, field := range fields {
+		// "objects" has only the digest of a CRD's schema, but "details" has said which of its fields change.
 		if schema, known := r.change.SchemaAt(id, field.Path); known {
-			fields[i].Lines = notes(schema.Brief()...)
+			fields[i].Lines = contextLines(schema.Brief()...)
 		}
 	}
 	return append(permissionFields(permissions, same), fields...)
 }
 
-// isRemoved reports whether an object is not part of its component after the apply, by its entry in "changes".
-func isRemoved(after string, stays bool) bool {
-	return (after == "" && !stays) || after == overview.KeptAbsent.String()
+// isRemoved reports whether an object is not part of its component after the apply. stays means that "objects" still
+// has it. Otherwise it has no entry in "changes" either, or the reconcile policy "absent" keeps it out of the cluster.
+func isRemoved(entryAfter string, stays bool) bool {
+	return (entryAfter == "" && !stays) || entryAfter == overview.KeptAbsent.String()
 }
 
-// removal returns the action for an object that has left its component. One that was only in "changes"
-// was kept for pods, waited for, or kept absent.
-func removal(before, after string, existed bool) string {
-	hasReturned := before == overview.Present.String() && after == overview.KeptAbsent.String()
+// removalAction returns the action for an object that is not part of its component after the apply. existed means that
+// "objects" had it before. It is empty if nothing is deleted, as for an object that was only waited for.
+func removalAction(entryBefore, entryAfter string, existed bool) string {
+	// The refresh has found an object that the reconcile policy "absent" keeps out of the cluster.
+	hasReturned := entryBefore == overview.Present.String() && entryAfter == overview.KeptAbsent.String()
 	switch {
-	case existed, overview.ParseEntry(before).Verb.Postpones(), hasReturned:
+	case existed, overview.ParseEntry(entryBefore).Verb.Postpones(), hasReturned:
+		// The second case is an object that an earlier apply has kept, because running pods still needed it.
 		return "delete"
-	case after == overview.KeptAbsent.String() && before != after:
+	case entryAfter == overview.KeptAbsent.String() && entryBefore != entryAfter:
+		// The policy "absent" is new, so no refresh has looked for the object yet.
 		return "delete if present"
 	}
 	return ""
 }
 
-// restartedPods returns [Object.Restarts].
+// restartedPods returns the pods that an entry of "changes" restarts, such as "3 pods", or "" for none. If the restart
+// is not sure, it returns "up to 3 pods", or "its pods if necessary" without a number.
 func restartedPods(entry overview.Entry) string {
 	switch {
 	case entry.Restart != overview.RestartPossible:
@@ -134,15 +157,16 @@ func restartedPods(entry overview.Entry) string {
 // actionUnknown is the action of an object whose content is known only after apply.
 const actionUnknown = "known after apply"
 
-// byRisk lists the actions that reviewers should see first.
-var byRisk = []string{
+// actionsByRisk lists the actions that reviewers should see first.
+var actionsByRisk = []string{
 	"delete", "delete if present", actionLeave, "recreate", "update or recreate", "run again", actionUnknown,
 	"adopt", "patch", "update", "create or adopt", "create",
 }
 
+// rankOf returns the place of an action in actionsByRisk. All other actions come last.
 func rankOf(action string) int {
-	if i := slices.Index(byRisk, action); i >= 0 {
+	if i := slices.Index(actionsByRisk, action); i >= 0 {
 		return i
 	}
-	return len(byRisk)
+	return len(actionsByRisk)
 }

@@ -33,6 +33,7 @@ func hidesAnything(c overview.Change) bool {
 		privacy := c.Privacy(id)
 		return privacy.NoValues || slices.ContainsFunc([]string{c.Before[id], c.After[id]}, func(text string) bool {
 			content := jsonvalue.Object(text)
+			// Cover replaces each secret value, so its result differs if there is one.
 			return !reflect.DeepEqual(content, privacy.Cover(content))
 		})
 	})
@@ -51,8 +52,9 @@ func hasSecretPart(text string, secrets []any) bool {
 	return own.Finds(text) || slices.ContainsFunc(imageWord.FindAllString(text, -1), isPartOfSecret)
 }
 
-// change returns what happens to the objects, and which of their values are not printed.
-func (r resourceChange) change(before, after attributes, privacy diff.Privacy) overview.Change {
+// overviewChange returns what happens to the objects, and which of their values are not printed. It rebuilds from a
+// saved plan what the provider has made its own overview of.
+func (r resourceChange) overviewChange(before, after attributes, privacy diff.Privacy) overview.Change {
 	c := overview.Change{
 		Namespace:         after.Namespace,
 		From:              before.version(),
@@ -64,33 +66,42 @@ func (r resourceChange) change(before, after attributes, privacy diff.Privacy) o
 		Counts:            after.Summary,
 		CreatesNamespaces: !strings.EqualFold(after.MissingNamespaces, "DoNotCreate"),
 	}
+
+	// An object that this apply leaves alone keeps the entry of an earlier one.
 	for id, entry := range after.Changes {
 		if entry != before.Changes[id] {
 			c.Entries[id] = entry
 		}
 	}
-	for _, id := range r.ids(before, after) {
+
+	for _, id := range r.objectIDs(before, after) {
 		_, stays := after.Objects[id]
 		_, existed := before.Objects[id]
 		c.Unknown[id] = isMarked(r.Change.AfterUnknown, "objects", id)
 		switch {
 		case c.Unknown[id] && c.After != nil:
+			// The plan's JSON omits an unknown object, but the overview needs its key. This also adds it to
+			// after.Objects.
 			c.After[id] = ""
 		case !c.Unknown[id] && isRemoved(after.Changes[id], stays) &&
-			removal(before.Changes[id], after.Changes[id], existed) == "delete":
+			removalAction(before.Changes[id], after.Changes[id], existed) == "delete":
 			c.Deleted = append(c.Deleted, id)
 		}
 	}
+
 	c.Privacy = func(id string) diff.Privacy {
 		own := privacy
 		own.Pointers = append(before.sensitivePointers(id), after.sensitivePointers(id)...)
 		// The objects of a Helm release contain its values, and the plan does not say which are secret.
 		isOfHelmRelease := before.Objects[id] != "" && before.Status == "HelmRelease"
-		own.NoValues = own.NoValues || r.hides(id) || isOfHelmRelease
+		own.NoValues = own.NoValues || r.isObjectSensitive(id) || isOfHelmRelease
 		return own
 	}
 	r.hideOwnSecrets(&c, after.Details)
 	r.hideReplacedVariables(&c, before)
+
+	// Only the texts of the provider tell which objects stay, which hooks run, and what has downtime. They are not
+	// quoted if Terraform marks them as sensitive.
 	if r.isSensitive("details") {
 		after.Details = ""
 	}
@@ -110,12 +121,12 @@ func printable(line string, secrets *redact.Redactor) string {
 	return phrase.Visible(secrets.Redact(line))
 }
 
-// permissionFields returns the permissions of a role or binding as a field. same means that only their
-// spelling changes.
+// permissionFields returns what a role or binding gains and loses, as one field or none. same means that it grants the
+// same as before, although its rules or subjects are written differently.
 func permissionFields(permissions overview.Permissions, same bool) []Field {
 	lines := permissions.Lines()
 	if same {
-		lines = notes(overview.SamePermissions)
+		lines = contextLines(overview.SamePermissions)
 	}
 	if len(lines) == 0 {
 		return nil
@@ -126,8 +137,8 @@ func permissionFields(permissions overview.Permissions, same bool) []Field {
 	return []Field{{Path: "permissions", Lines: lines}}
 }
 
-// notes returns texts as lines of a diff that neither add nor remove anything.
-func notes(texts ...string) []diff.Line {
+// contextLines returns texts as lines of a diff that neither add nor remove anything.
+func contextLines(texts ...string) []diff.Line {
 	lines := make([]diff.Line, len(texts))
 	for i, text := range texts {
 		lines[i] = diff.Line{Sign: " ", Text: phrase.Visible(text)}
@@ -143,8 +154,10 @@ func (c Component) Rows() []Object {
 	rows := slices.DeleteFunc(slices.Clone(c.Objects), func(o Object) bool {
 		return o.Summary == onlyLabels && len(o.Fields) == 0
 	})
+
 	n := len(c.Objects) - len(rows)
 	if n < 2 {
+		// A single object keeps its row, because a count would save nothing.
 		return c.Objects
 	}
 	return append(rows, Object{ID: fmt.Sprintf("%d objects", n), Action: "update", Summary: onlyLabels})

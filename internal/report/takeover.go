@@ -15,6 +15,7 @@ import (
 // useKeysOf gives the objects of a state their planned keys. The key of a custom resource can gain or lose its
 // namespace, because it follows the manifest. The provider then plans an update of a key that the state lacks.
 func (a attributes) useKeysOf(after attributes) {
+	// The provider only plans these verbs for an object that it knows from before.
 	existing := []overview.Verb{
 		overview.TakenOver, overview.Updated, overview.UpdatedOrRecreated,
 		overview.Recreated, overview.RanAgain, overview.NotRun,
@@ -23,11 +24,14 @@ func (a attributes) useKeysOf(after attributes) {
 		verb := overview.ParseEntry(after.Changes[key]).Verb
 		kind, name, _ := strings.Cut(key, "/")
 		isNew := (verb == overview.Created || verb == overview.Adopted) && after.Changes[key] != a.Changes[key]
-		// With another target_namespace, a key without a namespace passes to a new object.
+
+		// With another target_namespace, a key without a namespace passes to a new object. The former object then gets
+		// a key with its namespace, so that the report shows its deletion.
 		moves := isNew && !strings.Contains(name, "/") && a.objectNamespace() != after.objectNamespace()
 		if moves {
 			a.rename(key, path.Join(kind, a.objectNamespace(), name))
 		} else if a.Changes[key] == "" && slices.Contains(existing, verb) {
+			// The object exists, but the state has it under another key.
 			a.rename(a.formerKey(key, after), key)
 		}
 	}
@@ -41,18 +45,21 @@ func (a attributes) rename(former, key string) {
 	if a.Objects[former] == "" || a.Changes[former] == "" {
 		return
 	}
+
 	a.Objects[key] = withNamespaceOf(key, a.Objects[former])
 	a.Changes[key] = a.Changes[former]
 	delete(a.Objects, former)
 	delete(a.Changes, former)
 }
 
-// formerKey returns the key that leaves the state for a planned one; empty if none does. If objects of several
-// namespaces have the name, it is the one without a namespace, or else in the target namespace.
+// formerKey returns the key under which the state has the object of a planned key; empty if there is none. That key has
+// the same kind and name, and is no longer planned. If several have, it prefers the one without a namespace, and then
+// the one in the target namespace.
 func (a attributes) formerKey(key string, after attributes) string {
 	kind, _, _ := strings.Cut(key, "/")
 	name := path.Base(key)
 	likely := []string{path.Join(kind, name), path.Join(kind, a.objectNamespace(), name)}
+
 	for _, former := range slices.Concat(likely, slices.Sorted(maps.Keys(a.Changes))) {
 		sameName := strings.HasPrefix(former, kind+"/") && path.Base(former) == name
 		leavesState := a.Objects[former] != "" && a.Changes[former] != "" && after.Changes[former] == ""
@@ -63,17 +70,20 @@ func (a attributes) formerKey(key string, after attributes) string {
 	return ""
 }
 
-// withNamespaceOf returns the text of an object with the namespace that a key has.
+// withNamespaceOf returns the JSON of an object with the namespace that a key has, or with none. So the report does not
+// show a change of that field. A text without metadata stays as it is.
 func withNamespaceOf(key, text string) string {
 	content, _ := jsonvalue.Object(text).(map[string]any)
 	metadata, ok := content["metadata"].(map[string]any)
 	if !ok {
 		return text
 	}
+
 	delete(metadata, "namespace")
 	if parts := strings.Split(key, "/"); len(parts) == 3 {
 		metadata["namespace"] = parts[1]
 	}
+
 	encoded, _ := json.Marshal(content) // It was just decoded.
 	return string(encoded)
 }

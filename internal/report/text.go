@@ -24,15 +24,16 @@ const gap = "  "
 // Text prints the table of the components, the other resources, and the errors and warnings for a terminal.
 func (r *Report) Text() string {
 	columns := max(cmp.Or(r.Columns, defaultColumns), fewestColumns)
-	lines := brokenLines(cmp.Or(r.Title, "Terraform plan")+": "+r.Headline(), columns)
+	lines := breakIntoLines(cmp.Or(r.Title, "Terraform plan")+": "+r.Headline(), columns)
 	if table := textTable(r.Sections(), columns); len(table) > 0 {
 		lines = append(append(lines, ""), table...)
 	}
 	lines = append(lines, r.otherLines(columns)...)
+
 	for _, m := range slices.Concat(r.Errors(), r.Warnings()) {
-		lines = append(append(lines, ""), brokenLines(capitalised(m.Severity)+": "+m.Summary, columns)...)
+		lines = append(append(lines, ""), breakIntoLines(capitalised(m.Severity)+": "+m.Summary, columns)...)
 		for line := range strings.Lines(m.Text()) {
-			lines = append(lines, brokenLines(gap+strings.TrimSuffix(line, "\n"), columns)...)
+			lines = append(lines, breakIntoLines(gap+strings.TrimSuffix(line, "\n"), columns)...)
 		}
 	}
 	return strings.Join(lines, "\n") + "\n"
@@ -44,11 +45,12 @@ func (r *Report) otherLines(columns int) []string {
 	var resources, invoked []string
 	for _, other := range r.Others {
 		if other.Action == actionInvoke {
-			invoked = append(append(invoked, ""), brokenLines("Invokes "+other.Address, columns)...)
+			invoked = append(append(invoked, ""), breakIntoLines("Invokes "+other.Address, columns)...)
 		} else {
-			resources = append(resources, brokenLines(gap+other.Action+" "+other.Address, columns)...)
+			resources = append(resources, breakIntoLines(gap+other.Action+" "+other.Address, columns)...)
 		}
 	}
+
 	if len(resources) == 0 {
 		return invoked
 	}
@@ -63,10 +65,13 @@ func textTable(sections []Section, columns int) []string {
 	if len(sections) == 0 {
 		return nil
 	}
+
 	rows := [][]string{{"COMPONENT", "VERSION", "RESTARTS"}}
 	for _, s := range sections {
 		rows = append(rows, []string{s.Address, s.Version, s.RestartedPods()})
 	}
+
+	// Each column is as wide as its widest cell, up to its limit. The last one, "LOOK AT", gets the remaining room.
 	widths := make([]int, len(widestCells))
 	room := columns
 	for i, widest := range widestCells {
@@ -75,11 +80,12 @@ func textTable(sections []Section, columns int) []string {
 		}
 		room -= widths[i] + len(gap)
 	}
-	// In a narrow terminal, the widest cells give way.
+	// In a narrow terminal, the widest columns give way until the last one has 30% of the width.
 	for ; room < columns*3/10; room++ {
 		widths[slices.Index(widths, slices.Max(widths))]--
 	}
 	widths = append(widths, room)
+
 	lines := textRow(append(rows[0], "LOOK AT"), widths)
 	for i, s := range sections {
 		lines = append(lines, textRow(append(rows[i+1], s.lookAt(room)), widths)...)
@@ -87,20 +93,26 @@ func textTable(sections []Section, columns int) []string {
 	return lines
 }
 
-// lookAt returns the grave concerns, and as many others as fit on the line. It counts the rest. A row with warnings
-// leaves nothing out, because their titles would displace the change itself. So does a row with a note in their place.
+// lookAt returns the last cell of a component's row: its concerns, which are short texts such as "deletes Service web".
+// It has the grave ones, and as many others as fit on the line, and counts the rest. Without concerns, it has the
+// counts of the objects.
 func (s Section) lookAt(room int) string {
 	if len(s.Concerns) == 0 {
 		return strings.TrimSuffix(s.Totals(), ".")
 	}
+
 	const countColumns = len("; 9 more")
 	text := s.Concerns[0].Text
 	for i, concern := range s.Concerns[1:] {
 		remaining := len(s.Concerns) - 1 - i
 		needed := columnsOf(text + "; " + concern.Text)
 		if remaining > 1 {
+			// Leave room to count the concerns after this one.
 			needed += countColumns
 		}
+
+		// A row with warnings leaves nothing out, because their titles would displace the change itself. The note about
+		// adoptions stands in for warnings that the report lacks.
 		mayOmit := !isGrave(concern) && s.Warnings == 0 && s.adoptionNote == ""
 		if mayOmit && needed > room {
 			return fmt.Sprintf("%s; %d more", text, remaining)
@@ -110,14 +122,16 @@ func (s Section) lookAt(room int) string {
 	return text
 }
 
+// textRow returns the lines of one row of the table. A cell that is wider than its column continues on further lines.
 func textRow(cells []string, widths []int) []string {
 	var lines []string
 	start := 0
 	for i, cell := range cells {
-		for j, part := range brokenLines(cell, widths[i]) {
+		for j, part := range breakIntoLines(cell, widths[i]) {
 			if j == len(lines) {
 				lines = append(lines, "")
 			}
+			// An empty cell gets no padding, so that no line ends with spaces.
 			if part != "" {
 				lines[j] += strings.Repeat(" ", start-columnsOf(lines[j])) + part
 			}
@@ -130,12 +144,13 @@ func textRow(cells []string, widths []int) []string {
 // onOneLine spells out what a terminal would interpret, such as an escape sequence in a key of for_each.
 func onOneLine(text string) string { return strings.ReplaceAll(phrase.Visible(text), "\t", " ") }
 
-// brokenLines makes a text safe for a terminal, and breaks it into lines of some columns, between words if it can.
+// breakIntoLines makes a text safe for a terminal, and breaks it into lines of some columns, between words if it can.
 // All lines have the indentation of the first.
-func brokenLines(text string, columns int) []string {
+func breakIntoLines(text string, columns int) []string {
 	text = strings.TrimRight(onOneLine(text), " ")
 	rest := strings.TrimLeft(text, " ")
 	indent := strings.Repeat(" ", min(len(text)-len(rest), columns/2))
+
 	var lines []string
 	for {
 		end := fittingBytes(rest, columns-len(indent))
@@ -168,6 +183,7 @@ func columnsOf(text string) (columns int) {
 	return columns
 }
 
+// runeColumns returns the width of a character in a terminal. Chinese characters, for example, take two columns.
 func runeColumns(r rune) int {
 	if kind := width.LookupRune(r).Kind(); kind == width.EastAsianWide || kind == width.EastAsianFullwidth {
 		return 2

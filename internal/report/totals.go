@@ -14,6 +14,7 @@ type Count struct {
 	Objects int
 }
 
+// String returns a text such as "2 to update". The action "known after apply" is no verb, so it gets no "to".
 func (c Count) String() string {
 	if c.Action == actionUnknown {
 		return fmt.Sprintf("%d %s", c.Objects, c.Action)
@@ -49,11 +50,12 @@ func (c Component) Restarts() (n int) {
 	return n
 }
 
-// Totals says in one sentence what happens to the objects of a component.
+// Totals says in one sentence what happens to the objects of a component, or why none are listed.
 func (c Component) Totals() string {
 	if c.Note != "" {
 		return c.Note
 	}
+
 	var parts []string
 	for _, count := range c.Counts() {
 		parts = append(parts, count.String())
@@ -68,6 +70,7 @@ func (c Component) Totals() string {
 // Headline summarises the plan, and counts its warnings.
 func (r *Report) Headline() string {
 	if slices.Contains(r.Messages, missingMessages) {
+		// The log has no messages in JSON, as that of a remote run. So there is nothing to count.
 		return r.outcome() + " The warnings and errors of the plan are missing here."
 	}
 	if n := len(r.Warnings()); n > 0 && !r.failed() {
@@ -83,11 +86,14 @@ func (r *Report) outcome() string {
 	if r.failed() {
 		return "The plan failed."
 	}
-	imports := r.othersWith(actionImport)
-	moves := r.othersWith(actionMove)
-	invocations := r.othersWith(actionInvoke)
+
+	// Others also has these three, which do not count as changed resources.
+	imports := r.countOthersWith(actionImport)
+	moves := r.countOthersWith(actionMove)
+	invocations := r.countOthersWith(actionInvoke)
+
 	var sentences []string
-	if changed := r.changed(len(r.Others) - imports - moves - invocations); changed != "" {
+	if changed := r.countChanged(len(r.Others) - imports - moves - invocations); changed != "" {
 		sentences = append(sentences, "Changes "+changed+".")
 	}
 	if imports > 0 {
@@ -99,6 +105,7 @@ func (r *Report) outcome() string {
 	if invocations > 0 {
 		sentences = append(sentences, "Invokes "+phrase.Counted(invocations, "action", "actions")+".")
 	}
+
 	switch {
 	case len(sentences) > 0:
 		return strings.Join(sentences, " ")
@@ -108,8 +115,9 @@ func (r *Report) outcome() string {
 	return "No changes."
 }
 
-// changed counts the components that change, and some other resources.
-func (r *Report) changed(others int) string {
+// countChanged returns a text such as "2 components and 1 other resource". others is the number of further resources
+// that change. They are only called "other" beside components.
+func (r *Report) countChanged(others int) string {
 	var parts []string
 	if n := len(r.Components); n > 0 {
 		parts = append(parts, phrase.Counted(n, "component", "components"))

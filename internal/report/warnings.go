@@ -12,7 +12,7 @@ import (
 // warningsAbout returns the warnings of a component. Terraform gives no address to those of an import's refresh, so
 // their titles decide. These are compared before they are masked, because a name can also be a password.
 func (r *Report) warningsAbout(c Component) []Message {
-	return r.messages(func(m Message) bool {
+	return r.redactedMessages(func(m Message) bool {
 		isAbout := m.Address == c.Address || (m.Address == "" && slices.Contains(strings.Fields(m.Summary), c.id))
 		return m.isWarning() && isAbout
 	})
@@ -26,6 +26,9 @@ func concernsOf(warnings []Message) (concerns []overview.Concern) {
 	for _, m := range warnings {
 		title := onOneLine(ownName.ReplaceAllString(m.Summary, ""))
 		concern := overview.Concern{Risk: overview.RiskWarning, Text: title}
+
+		// Some warnings rank higher: pods lose their volume, a former tool such as Flux can delete the objects, or
+		// clients lose the application. For the data that the apply itself deletes, see [Component.allConcerns].
 		switch overview.ThreatOf(m.Summary) {
 		case overview.ThreatLostVolume, overview.ThreatFormerTool:
 			concern.Risk = overview.RiskData
@@ -54,15 +57,20 @@ func withWarnedRestarts(objects []Object, warnings []Message) []Object {
 		if title == nil {
 			continue
 		}
+
+		// Each line names a workload, perhaps with its number of pods.
 		for _, line := range restartLine.FindAllStringSubmatch(m.Detail, -1) {
 			id := line[1]
 			pods := cmp.Or(line[2], "its pods")
 			if denies := title[1] != ""; denies {
+				// The title says "will not restart", although the attribute "changes" announces a restart.
 				pods = ""
 			}
+
 			if i := slices.IndexFunc(objects, func(o Object) bool { return o.ID == id }); i >= 0 {
 				objects[i].Restarts = pods
 			} else if pods != "" {
+				// The workload restarts although the plan shows no change of it, so it has no row yet.
 				objects = append(objects, Object{ID: id, Action: "update", Restarts: pods})
 			}
 		}

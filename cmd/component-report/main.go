@@ -26,6 +26,7 @@ func main() {
 	err := run(os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
 	switch {
 	case errors.Is(err, flag.ErrHelp):
+		// The flag package has printed the usage.
 	case err != nil:
 		fmt.Fprintf(os.Stderr, "component-report: %v\n", err)
 		os.Exit(1)
@@ -53,6 +54,7 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) error {
 		fmt.Fprint(stderr, usage)
 		flags.PrintDefaults()
 	}
+
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
@@ -64,12 +66,14 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) error {
 	case *format != "markdown" && *format != "html" && *format != "text":
 		return fmt.Errorf("unknown format %q: use markdown, html or text", *format)
 	}
+
 	r, err := read(flags.Arg(0), *log, stdin)
 	if err != nil {
 		return err
 	}
 	r.Title = *title
 	r.Columns = columnsOf(stdout)
+
 	switch *format {
 	case "html":
 		err = r.HTML(stdout)
@@ -90,6 +94,8 @@ func read(plan, log string, stdin io.Reader) (r *report.Report, err error) {
 			return nil, err
 		}
 	}
+
+	// Without a readable plan, the report is that of a failed one.
 	r = &report.Report{Incomplete: true}
 	if plan != "" {
 		switch saved, err := readFile(plan, stdin, report.Read); {
@@ -99,6 +105,7 @@ func read(plan, log string, stdin io.Reader) (r *report.Report, err error) {
 			return nil, err
 		}
 	}
+
 	if log != "" {
 		r.SetMessages(messages)
 	}

@@ -53,7 +53,12 @@ func changesOf(root string, modules []*module) ([]Change, error) {
 			if _, err := parse(f.path, content); err != nil {
 				return nil, fmt.Errorf("the conversion has a bug, please report it: its result would be %w", err)
 			}
-			changes = append(changes, Change{Name: filepath.ToSlash(name), Before: f.original, After: content, target: target})
+			changes = append(changes, Change{
+				Name:   filepath.ToSlash(name),
+				Before: f.original,
+				After:  content,
+				target: target,
+			})
 		}
 	}
 	return changes, nil

@@ -13,7 +13,8 @@ func (r *Result) NoteLines() []string {
 	var groups [][]Note
 	for _, note := range r.Notes {
 		i := slices.IndexFunc(groups, func(group []Note) bool { return group[0].Text == note.Text })
-		if i < 0 || note.Stays || strings.HasPrefix(note.Subject, "module.") {
+		needsOwnLine := note.Stays || strings.HasPrefix(note.Subject, "module.")
+		if i < 0 || needsOwnLine {
 			groups = append(groups, []Note{note})
 		} else {
 			groups[i] = append(groups[i], note)

@@ -64,7 +64,7 @@ func isNull(e hclsyntax.Expression) bool {
 // isEmpty reports whether an expression is null or an empty list.
 func isEmpty(e hclsyntax.Expression) bool {
 	list, ok := e.(*hclsyntax.TupleConsExpr)
-	return isNull(e) || ok && len(list.Exprs) == 0
+	return isNull(e) || (ok && len(list.Exprs) == 0)
 }
 
 // knownPrefix returns the text with which the value of an expression certainly begins.
@@ -112,9 +112,11 @@ func (m *module) showsNull(e hclsyntax.Expression, seen map[string]bool) bool {
 		// The condition usually guards a variable in a result against null.
 		return isNull(e.TrueResult) || isNull(e.FalseResult)
 	case *hclsyntax.FunctionCallExpr:
-		return e.Name == "try" && slices.ContainsFunc(e.Args, shows) || e.Name == "lookup" && len(e.Args) == 3 && shows(e.Args[2])
+		isLookupWithDefault := e.Name == "lookup" && len(e.Args) == 3
+		return (e.Name == "try" && slices.ContainsFunc(e.Args, shows)) || (isLookupWithDefault && shows(e.Args[2]))
 	}
-	switch p := pathOf(e); {
+	p := pathOf(e)
+	switch {
 	case len(p) != 2:
 		return isNull(e)
 	case p.name(0) == "var":
@@ -124,7 +126,9 @@ func (m *module) showsNull(e hclsyntax.Expression, seen map[string]bool) bool {
 		})
 	case p.name(0) == "local" && !seen[p.name(1)]:
 		seen[p.name(1)] = true
-		return slices.ContainsFunc(m.blocks("locals"), func(b block) bool { return shows(argument(b.Body, p.name(1))) })
+		return slices.ContainsFunc(m.blocks("locals"), func(b block) bool {
+			return shows(argument(b.Body, p.name(1)))
+		})
 	}
 	return false
 }
@@ -153,7 +157,8 @@ func (b block) condition(name string, fallback condition) condition {
 	switch {
 	case !known:
 		code := b.orDefault(e, string(fallback))
-		if _, ambiguous := e.(*hclsyntax.ConditionalExpr); ambiguous && code == b.file.code(e) {
+		_, ambiguous := e.(*hclsyntax.ConditionalExpr)
+		if ambiguous && code == b.file.code(e) {
 			code = "(" + code + ")"
 		}
 		return condition(code)

@@ -22,7 +22,10 @@ func (f *file) fieldsOf(e hclsyntax.Expression) fields {
 	case *hclsyntax.ScopeTraversalExpr, *hclsyntax.FunctionCallExpr, *hclsyntax.IndexExpr, *hclsyntax.ParenthesesExpr:
 		return all
 	case *hclsyntax.ObjectConsExpr:
-		if !slices.ContainsFunc(e.Items, func(item hclsyntax.ObjectConsItem) bool { return keyOf(item) == "" }) {
+		hasComputedKey := slices.ContainsFunc(e.Items, func(item hclsyntax.ObjectConsItem) bool {
+			return keyOf(item) == ""
+		})
+		if !hasComputedKey {
 			all.items = map[string]hclsyntax.Expression{}
 			for _, item := range e.Items {
 				all.items[keyOf(item)] = item.ValueExpr

@@ -46,7 +46,8 @@ func parse(path, content string) (*file, error) {
 	}
 	f := &file{path: path, original: content}
 	f.source, f.bom = strings.CutPrefix(content, byteOrderMark)
-	if lines := strings.Count(f.source, "\n"); lines > 0 && lines == strings.Count(f.source, "\r\n") {
+	lines := strings.Count(f.source, "\n")
+	if lines > 0 && lines == strings.Count(f.source, "\r\n") {
 		f.source = strings.ReplaceAll(f.source, "\r\n", "\n")
 		f.crlf = true
 	}
@@ -86,7 +87,8 @@ func (f *file) insertAfter(end int, text string) {
 func (f *file) text(part span, more ...edit) string {
 	edits := slices.DeleteFunc(slices.Concat(more, f.edits), func(e edit) bool { return !part.contains(e.span) })
 	slices.SortStableFunc(edits, func(a, b edit) int {
-		if a.from == b.from && a.from < a.to && b.from < b.to {
+		bothReplace := a.from < a.to && b.from < b.to
+		if a.from == b.from && bothReplace {
 			return cmp.Compare(b.to, a.to)
 		}
 		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))

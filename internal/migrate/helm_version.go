@@ -24,7 +24,8 @@ const (
 
 // helmVersion returns the version for which the release is written. It needs the wiring.
 func (r *release) helmVersion() helmVersion {
-	if own := versionBySyntax(r.Body, "set", "set_list", "set_sensitive", "set_wo", "postrender"); own != unclearVersion {
+	own := versionBySyntax(r.Body, "set", "set_list", "set_sensitive", "set_wo", "postrender")
+	if own != unclearVersion {
 		return own
 	}
 	var signs []helmVersion
@@ -86,7 +87,8 @@ var (
 
 func versionByConstraint(e hclsyntax.Expression) helmVersion {
 	text, _ := constantText(e)
-	switch parts := strings.Split(strings.ReplaceAll(text, " ", ""), ","); {
+	parts := strings.Split(strings.ReplaceAll(text, " ", ""), ",")
+	switch {
 	case slices.ContainsFunc(parts, onlyVersion2.MatchString):
 		return version2
 	case slices.ContainsFunc(parts, onlyVersion3.MatchString):

@@ -25,19 +25,23 @@ func (c *conversion) ignoreChanges(lifecycle *hclsyntax.Block) {
 	var edits []edit
 	for _, entry := range list.Exprs {
 		if code := c.ignored(entry); code != "" {
-			remaining, edits = append(remaining, code), append(edits, edit{spanOf(entry.Range()), code})
+			remaining = append(remaining, code)
+			edits = append(edits, edit{spanOf(entry.Range()), code})
 		}
 	}
+	isAloneInBlock := len(lifecycle.Body.Attributes)+len(lifecycle.Body.Blocks)+len(c.preconditions) == 1
 	switch {
-	case len(remaining) == 0 && len(lifecycle.Body.Attributes)+len(lifecycle.Body.Blocks)+len(c.preconditions) == 1:
+	case len(remaining) == 0 && isAloneInBlock:
 		c.remove(lifecycle.Range())
 	case len(remaining) == 0:
 		c.remove(a.SrcRange)
 	case len(remaining) == len(list.Exprs):
 		c.edits = append(c.edits, edits...)
 	default:
-		comments := strings.ReplaceAll(c.file.commentsIn(spanOf(a.SrcRange)), "\n", "\n"+c.file.indentation(a.SrcRange.Start.Byte))
-		c.edits = append(c.edits, edit{spanOf(a.SrcRange), comments + "ignore_changes = [" + strings.Join(remaining, ", ") + "]"})
+		indentation := c.file.indentation(a.SrcRange.Start.Byte)
+		comments := strings.ReplaceAll(c.file.commentsIn(spanOf(a.SrcRange)), "\n", "\n"+indentation)
+		text := comments + "ignore_changes = [" + strings.Join(remaining, ", ") + "]"
+		c.edits = append(c.edits, edit{spanOf(a.SrcRange), text})
 	}
 }
 

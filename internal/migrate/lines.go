@@ -22,7 +22,8 @@ func (f *file) leadingStart(at int) int {
 			continue
 		}
 		gap := f.source[c.to:at]
-		if !isBlank(gap) || strings.Count(gap, "\n") > 1 || !isBlank(f.source[f.lineStart(c.from):c.from]) {
+		isSeparated := !isBlank(gap) || strings.Count(gap, "\n") > 1
+		if isSeparated || !isBlank(f.source[f.lineStart(c.from):c.from]) {
 			break
 		}
 		at = c.from
@@ -59,10 +60,12 @@ func (f *file) removals(spans []span) []edit {
 	var edits []edit
 	for _, s := range slices.SortedFunc(slices.Values(spans), func(a, b span) int { return a.from - b.from }) {
 		rest, _, _ := strings.Cut(f.source[s.to:], "\n")
-		if start := f.lineStart(s.from); isBlank(f.source[start:s.from]) && isBlank(rest) {
+		start := f.lineStart(s.from)
+		if isBlank(f.source[start:s.from]) && isBlank(rest) {
 			s = span{start, s.to + len(rest) + 1}
 		}
-		if last := len(edits) - 1; last >= 0 && isBlank(f.source[edits[last].to:s.from]) {
+		last := len(edits) - 1
+		if last >= 0 && isBlank(f.source[edits[last].to:s.from]) {
 			edits[last].to = s.to
 			continue
 		}

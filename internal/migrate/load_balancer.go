@@ -35,11 +35,14 @@ func loadBalancerNotes(modules []*module, converted []*release) []Note {
 // readsLoadBalancer reports whether a path leads to the load balancer of a Service's data source. If the path ends
 // earlier, as in a local value or a for expression, it is enough that the module names that attribute.
 func (s site) readsLoadBalancer(p path) bool {
-	if p.name(1) != "kubernetes_service" && p.name(1) != "kubernetes_service_v1" || s.argument.Name == "depends_on" {
+	isService := p.name(1) == "kubernetes_service" || p.name(1) == "kubernetes_service_v1"
+	if !isService || s.argument.Name == "depends_on" {
 		return false
 	}
 	if attributes := strings.Split(p.names(), "."); len(attributes) > 3 {
 		return attributes[3] == "status" // The status has nothing else.
 	}
-	return slices.ContainsFunc(s.module.files, func(f *file) bool { return strings.Contains(f.source, ".load_balancer") })
+	return slices.ContainsFunc(s.module.files, func(f *file) bool {
+		return strings.Contains(f.source, ".load_balancer")
+	})
 }

@@ -54,12 +54,14 @@ type report struct {
 }
 
 func (r *report) note(at hcl.Range, format string, args ...any) {
-	r.notes = append(r.notes, Note{File: at.Filename, Line: at.Start.Line, Subject: r.subject, Text: fmt.Sprintf(format, args...)})
+	text := fmt.Sprintf(format, args...)
+	r.notes = append(r.notes, Note{File: at.Filename, Line: at.Start.Line, Subject: r.subject, Text: text})
 }
 
 func (r *report) refuse(at hcl.Range, format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
 	r.obstacles = append(r.obstacles,
-		Note{File: at.Filename, Line: at.Start.Line, Subject: r.subject, Text: fmt.Sprintf(format, args...), Stays: true})
+		Note{File: at.Filename, Line: at.Start.Line, Subject: r.subject, Text: text, Stays: true})
 }
 
 // Directory converts the modules in a directory and below it. It writes nothing.
@@ -98,7 +100,9 @@ func Directory(root string, options Options) (*Result, error) {
 	}
 	result.Notes = append(result.Notes, needed.add()...)
 
-	slices.SortStableFunc(result.Notes, func(a, b Note) int { return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line)) })
+	slices.SortStableFunc(result.Notes, func(a, b Note) int {
+		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
+	})
 	result.Notes = slices.Compact(result.Notes)
 	result.Changes, err = changesOf(root, modules)
 	if err != nil {

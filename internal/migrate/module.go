@@ -73,14 +73,19 @@ func load(root string) ([]*module, error) {
 		invalid = append(invalid, byFolder[folder].read(path))
 		return nil
 	})
-	if err = errors.Join(append(invalid, err)...); err != nil {
+	err = errors.Join(append(invalid, err)...)
+	if err != nil {
 		return nil, err
 	}
-	maps.DeleteFunc(byFolder, func(_ string, m *module) bool { return len(m.files)+len(m.json)+len(m.tests)+len(m.declarations) == 0 })
+	maps.DeleteFunc(byFolder, func(_ string, m *module) bool {
+		return len(m.files)+len(m.json)+len(m.tests)+len(m.declarations) == 0
+	})
 	if len(byFolder) == 0 {
 		return nil, fmt.Errorf("%s contains no Terraform files: name the directory of a module, or one above it", root)
 	}
-	modules := slices.SortedFunc(maps.Values(byFolder), func(a, b *module) int { return strings.Compare(a.folder, b.folder) })
+	modules := slices.SortedFunc(maps.Values(byFolder), func(a, b *module) int {
+		return strings.Compare(a.folder, b.folder)
+	})
 	linkCalls(modules)
 	return modules, nil
 }
@@ -95,7 +100,8 @@ func (m *module) read(path string) error {
 	}
 	isJSON := has(".tf.json", ".tofu.json")
 	isTest := has(".tftest.hcl", ".tofutest.hcl", ".tftest.json", ".tofutest.json")
-	isCode, canDeclare := has(".tf", ".tofu"), isTest || has(".hcl") && !has(".lock.hcl")
+	isCode := has(".tf", ".tofu")
+	canDeclare := isTest || (has(".hcl") && !has(".lock.hcl"))
 	if !isJSON && !isCode && !canDeclare {
 		return nil
 	}

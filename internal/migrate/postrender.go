@@ -17,7 +17,8 @@ const (
 func (c *conversion) postrender(a *hclsyntax.Attribute) {
 	_, inUse := a.Expr.(*hclsyntax.ObjectConsExpr)
 	visit(a.Expr, func(e hclsyntax.Expression) {
-		if object, ok := e.(*hclsyntax.ObjectConsExpr); ok && isOwnProgram(c.file.fieldsOf(object).items["binary_path"]) {
+		object, ok := e.(*hclsyntax.ObjectConsExpr)
+		if ok && isOwnProgram(c.file.fieldsOf(object).items["binary_path"]) {
 			inUse = true
 		}
 	})
@@ -27,7 +28,8 @@ func (c *conversion) postrender(a *hclsyntax.Attribute) {
 	case inUse:
 		c.refuse(a.NameRange, postrenderReason)
 	default:
-		c.requireOff(option{a.Name, a.SrcRange, a.Expr, condition(c.file.fieldsOf(a.Expr).code + " == null")}, postrenderCause, postrenderAdvice)
+		off := condition(c.file.fieldsOf(a.Expr).code + " == null")
+		c.requireOff(option{a.Name, a.SrcRange, a.Expr, off}, postrenderCause, postrenderAdvice)
 	}
 }
 
@@ -43,7 +45,8 @@ func (c *conversion) postrenderBlock(b *hclsyntax.Block) {
 		c.refuse(b.DefRange(), postrenderReason)
 		return
 	}
-	c.requireOff(option{kindOf(b), b.Range(), collection, condition("length(" + c.file.code(collection) + ") == 0")}, postrenderCause, postrenderAdvice)
+	off := condition("length(" + c.file.code(collection) + ") == 0")
+	c.requireOff(option{kindOf(b), b.Range(), collection, off}, postrenderCause, postrenderAdvice)
 }
 
 // plainPostrender converts a block that is not dynamic, if its path is empty by default. Helm then runs nothing.
@@ -56,7 +59,8 @@ func (c *conversion) plainPostrender(b *hclsyntax.Block, binaryPath hclsyntax.Ex
 	case len(binaryPath.Variables()) == 0:
 		c.remove(b.Range())
 	default:
-		c.requireOff(option{kindOf(b), b.Range(), binaryPath, condition(code + ` == ""`)}, postrenderCause, postrenderAdvice)
+		off := condition(code + ` == ""`)
+		c.requireOff(option{kindOf(b), b.Range(), binaryPath, off}, postrenderCause, postrenderAdvice)
 	}
 }
 
@@ -69,5 +73,7 @@ func isOwnProgram(binaryPath hclsyntax.Expression) bool {
 	if text, known := constantText(binaryPath); known {
 		return text != ""
 	}
-	return !slices.ContainsFunc(binaryPath.Variables(), func(used hcl.Traversal) bool { return used.RootName() != "path" })
+	return !slices.ContainsFunc(binaryPath.Variables(), func(used hcl.Traversal) bool {
+		return used.RootName() != "path"
+	})
 }

@@ -45,7 +45,8 @@ func (c *conversion) requireOff(o option, cause, advice string) {
 	}
 	c.remove(o.whole, spanOf(o.value.Range()))
 	message := fmt.Sprintf("%s This module no longer supports %s, so leave it unset.", cause, o.name)
-	c.preconditions = append(c.preconditions, fmt.Sprintf("precondition {\ncondition = %s\nerror_message = %q\n}", o.off, message))
+	precondition := fmt.Sprintf("precondition {\ncondition = %s\nerror_message = %q\n}", o.off, message)
+	c.preconditions = append(c.preconditions, precondition)
 }
 
 // addPreconditions writes the preconditions into the block lifecycle, of which Terraform allows only one.
@@ -55,7 +56,8 @@ func (c *conversion) addPreconditions(lifecycle *hclsyntax.Block) {
 		return
 	}
 	blockWith := func(own string) string {
-		return "lifecycle {\n" + strings.TrimSpace(strings.TrimSpace(own)+"\n\n"+strings.Join(c.preconditions, "\n\n")) + "\n}"
+		content := strings.TrimSpace(own) + "\n\n" + strings.Join(c.preconditions, "\n\n")
+		return "lifecycle {\n" + strings.TrimSpace(content) + "\n}"
 	}
 	if lifecycle == nil {
 		end := c.CloseBraceRange.Start.Byte

@@ -34,7 +34,8 @@ func helmAlias(e hclsyntax.Expression) (alias string, ok bool) {
 		e = key.Wrapped
 	}
 	p := pathOf(e)
-	return p.name(1), p.name(0) == helmProvider && (len(p) == 1 || len(p) == 2 && p.is(1, attributeStep))
+	hasAlias := len(p) == 2 && p.is(1, attributeStep)
+	return p.name(1), p.name(0) == helmProvider && (len(p) == 1 || hasAlias)
 }
 
 // providers returns the blocks that configure a provider with an alias.
@@ -60,7 +61,8 @@ func convertProvider(helm block, r *report) string {
 		case "registries":
 			parts = append(parts, registryBlocks(helm, a.Expr)...)
 		case "helm_driver":
-			if driver, known := constantText(a.Expr); !known || !strings.HasPrefix("secrets", strings.ToLower(driver)) {
+			driver, known := constantText(a.Expr)
+			if !known || !strings.HasPrefix("secrets", strings.ToLower(driver)) {
 				r.refuse(a.NameRange, "Its provider sets helm_driver, and a takeover only finds releases in Secrets.")
 			}
 		default:

@@ -21,7 +21,7 @@ type counterpart struct {
 }
 
 func (c counterpart) suits(reader site) bool {
-	return c.differs == "" || reader.isOnlyPrinted(nil) || c.sameIfHealthy && reader.Type == "output"
+	return c.differs == "" || reader.isOnlyPrinted(nil) || (c.sameIfHealthy && reader.Type == "output")
 }
 
 // isOnlyPrinted reports whether a site is an output that callers at most repeat in such outputs. Otherwise, other
@@ -112,7 +112,8 @@ type site struct {
 }
 
 func (s site) at(p path) hcl.Range {
-	return hcl.Range{Filename: s.file.path, Start: hcl.Pos{Line: 1 + strings.Count(s.file.source[:p[0].from], "\n")}}
+	line := 1 + strings.Count(s.file.source[:p[0].from], "\n")
+	return hcl.Range{Filename: s.file.path, Start: hcl.Pos{Line: line}}
 }
 
 // sites returns the arguments of the module that can read values.
@@ -143,8 +144,10 @@ func sitesIn(top block, b *hclsyntax.Block) []site {
 // findReferences finds all references to the release in its module.
 func (r *release) findReferences() {
 	for _, s := range r.module.sites() {
-		for _, p := range slices.Concat(pathsFrom(s.argument.Expr, releaseType), pathsFrom(s.argument.Expr, resourcePrefix)) {
-			if p = p.withoutPrefix(); p.name(0) == releaseType && p.name(1) == r.name {
+		paths := slices.Concat(pathsFrom(s.argument.Expr, releaseType), pathsFrom(s.argument.Expr, resourcePrefix))
+		for _, p := range paths {
+			p = p.withoutPrefix()
+			if p.name(0) == releaseType && p.name(1) == r.name {
 				r.addReference(s, p)
 			}
 		}
@@ -161,7 +164,7 @@ func (r *release) isRepeated() bool { return len(instancesOf(r.block)) > 0 }
 // addReference adds a path that begins with the address of the release.
 func (r *release) addReference(s site, p path) {
 	attribute := 2
-	if p.is(2, splatStep) || r.isRepeated() && len(p) > 2 {
+	if p.is(2, splatStep) || (r.isRepeated() && len(p) > 2) {
 		attribute++
 	}
 	switch {
@@ -170,7 +173,8 @@ func (r *release) addReference(s site, p path) {
 	case s.parent == "lifecycle" && s.argument.Name == "replace_triggered_by":
 		r.refuse(s.at(p), "replace_triggered_by names it, so the takeover could replace that resource. Remove the entry until then.")
 	case s.argument.Name == "depends_on" && attribute < len(p):
-		r.references = append(r.references, reference{file: s.file, path: p, attribute: attribute, end: len(p), code: "@"})
+		r.references = append(r.references,
+			reference{file: s.file, path: p, attribute: attribute, end: len(p), code: "@"})
 	case s.argument.Name == "depends_on", attribute == len(p) && r.followInstances(s, p):
 		r.references = append(r.references, reference{file: s.file, path: p})
 	case attribute == len(p):
@@ -183,13 +187,16 @@ func (r *release) addReference(s site, p path) {
 // followInstances handles a path that names all instances. It reports whether the path is only counted, or is
 // the collection of a for expression. In that case, it adds the references through the variable of the loop.
 func (r *release) followInstances(s site, p path) (followed bool) {
-	if len(p) > 2 && !p.is(2, splatStep) || len(p) == 2 && !r.isRepeated() {
+	selectsOne := len(p) > 2 && !p.is(2, splatStep)
+	isSingle := len(p) == 2 && !r.isRepeated()
+	if selectsOne || isSingle {
 		return false
 	}
 	visit(s.argument.Expr, func(e hclsyntax.Expression) {
 		switch e := e.(type) {
 		case *hclsyntax.FunctionCallExpr:
-			followed = followed || (e.Name == "length" || e.Name == "keys") && slices.ContainsFunc(e.Args, p.isAllOf)
+			ignoresElements := e.Name == "length" || e.Name == "keys"
+			followed = followed || (ignoresElements && slices.ContainsFunc(e.Args, p.isAllOf))
 		case *hclsyntax.ForExpr:
 			if !p.isAllOf(e.CollExpr) {
 				return
@@ -229,7 +236,8 @@ func (r *release) addAttribute(s site, p path, attribute int) {
 	case !c.suits(s):
 		r.refuse(s.at(p), "This expression uses %s, whose value could change. %s", name, c.differs)
 	default:
-		r.references = append(r.references, reference{file: s.file, path: p, attribute: attribute, end: end, code: c.code})
+		r.references = append(r.references,
+			reference{file: s.file, path: p, attribute: attribute, end: end, code: c.code})
 		if c.differs != "" && !c.sameIfHealthy {
 			r.note(s.at(p), "In this output, %s can change. %s %s", name, c.differs, checkReaders)
 		}

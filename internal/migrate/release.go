@@ -33,7 +33,12 @@ func (m *module) releases(options Options) []*release {
 	for _, b := range m.blocks("resource", releaseType) {
 		if len(b.Labels) == 2 {
 			name := b.Labels[1]
-			all = append(all, &release{block: b, report: report{subject: releaseType + "." + name}, options: options, name: name})
+			all = append(all, &release{
+				block:   b,
+				report:  report{subject: releaseType + "." + name},
+				options: options,
+				name:    name,
+			})
 		}
 	}
 	return all
@@ -89,7 +94,8 @@ func (r *release) rewrite() {
 	whole := spanOf(r.Range())
 	text := r.file.text(whole, append(c.edits, r.file.removals(c.removed)...)...)
 	r.file.replace(whole, formatLike(r.file.source[whole.from:whole.to], text))
-	r.file.insertAfter(whole.to, "moved {\n"+c.unit+indented(fmt.Sprintf("from = %s\nto = component.%s", r.subject, r.name), c.unit)+"\n}")
+	moved := indented(fmt.Sprintf("from = %s\nto = component.%s", r.subject, r.name), c.unit)
+	r.file.insertAfter(whole.to, "moved {\n"+c.unit+moved+"\n}")
 }
 
 // A conversion collects the edits inside the block of a release.
@@ -167,7 +173,8 @@ func (c *conversion) remove(part hcl.Range, copied ...span) {
 func (c *conversion) drop(a *hclsyntax.Attribute) {
 	c.remove(a.SrcRange)
 	for _, used := range a.Expr.Variables() {
-		if !slices.Contains([]string{"var", "local", "each", "count", "path", "terraform"}, used.RootName()) {
+		isNoResource := slices.Contains([]string{"var", "local", "each", "count", "path", "terraform"}, used.RootName())
+		if !isNoResource {
 			c.note(a.NameRange, "%s is dropped, with its reference to another resource or module. "+
 				"If the order matters, add that to depends_on.", a.Name)
 		}

@@ -43,7 +43,8 @@ func (m *module) remoteNotes() (notes []Note, count int) {
 			folder = filepath.Join(m.folder, folder)
 		}
 		r.subject = "module." + strings.ReplaceAll(entry.Key, ".", ".module.")
-		switch has, err := hasRelease(folder); {
+		has, err := hasRelease(folder)
+		switch {
 		case err != nil:
 			r.note(call.DefRange(), "This module cannot be read, so it may have further releases: %v. Run terraform init.", err)
 		case has:
@@ -63,7 +64,8 @@ func (m *module) remoteCall(names []string) (block, bool) {
 		if len(calls) == 0 {
 			break
 		}
-		if m = m.called[calls[0].Block]; m == nil {
+		m = m.called[calls[0].Block]
+		if m == nil {
 			return calls[0], true
 		}
 	}
@@ -84,6 +86,8 @@ func hasRelease(folder string) (bool, error) {
 			return false, err
 		}
 	}
-	inJSON := slices.ContainsFunc(m.json, func(u rawFile) bool { return strings.Contains(u.text, strconv.Quote(releaseType)) })
+	inJSON := slices.ContainsFunc(m.json, func(u rawFile) bool {
+		return strings.Contains(u.text, strconv.Quote(releaseType))
+	})
 	return inJSON || len(m.blocks("resource", releaseType)) > 0, nil
 }

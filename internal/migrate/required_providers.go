@@ -45,7 +45,8 @@ func (r *release) checkRequirements(m *module) {
 		return
 	}
 	entry := required.Body.Attributes[componentType]
-	if source, _ := constantText(terraform.file.fieldsOf(entry.Expr).items["source"]); !strings.HasSuffix(source, providerSource) {
+	source, _ := constantText(terraform.file.fieldsOf(entry.Expr).items["source"])
+	if !strings.HasSuffix(source, providerSource) {
 		r.refuse(entry.NameRange, "The name component already stands for a provider other than %s.", providerSource)
 	}
 }
@@ -85,7 +86,8 @@ func (f *file) appendTo(b *hclsyntax.Block, depth int, content string) {
 		unit = outer
 	}
 	text := outer + unit + strings.ReplaceAll(indented(content, unit), "\n", "\n"+outer) + "\n"
-	if start := f.lineStart(closing); start > open && isBlank(f.source[start:closing]) {
+	start := f.lineStart(closing)
+	if start > open && isBlank(f.source[start:closing]) {
 		f.insert(start, text)
 		return
 	}
@@ -105,7 +107,8 @@ func (f *file) addAliases(entry hclsyntax.Expression, aliases []string) {
 			return slices.ContainsFunc(list.Exprs, func(e hclsyntax.Expression) bool { return dotted(e) == alias })
 		})
 	}
-	switch text := strings.Join(aliases, ", "); {
+	text := strings.Join(aliases, ", ")
+	switch {
 	case len(aliases) == 0:
 	case exists:
 		f.insert(list.OpenRange.End.Byte, text+", ")

@@ -48,14 +48,16 @@ func (s scope) value(e hclsyntax.Expression, locals map[string]cty.Value) cty.Va
 	variables := map[string]cty.Value{}
 	for _, used := range e.Variables() {
 		known[used.RootName()] = cty.DynamicVal
-		switch name := stepsOf(used).name(1); used.RootName() {
+		name := stepsOf(used).name(1)
+		switch used.RootName() {
 		case "var":
 			variables[name] = s.variable(name)
 		case "local":
 			s.addLocal(name, locals)
 		}
 	}
-	known["var"], known["local"] = cty.ObjectVal(variables), cty.ObjectVal(locals)
+	known["var"] = cty.ObjectVal(variables)
+	known["local"] = cty.ObjectVal(locals)
 	folder := cty.StringVal(".") // It only matters that a path is not empty.
 	known["path"] = cty.ObjectVal(map[string]cty.Value{"module": folder, "root": folder, "cwd": folder})
 	value, _ := e.Value(&hcl.EvalContext{Variables: known, Functions: estimatedFunctions})

@@ -34,7 +34,9 @@ func (c *conversion) listOfBlocks(kind string) {
 			continue
 		}
 		object := c.objectOf(b)
-		pending += c.file.commentsIn(span{s.from, object.from}) + c.file.text(object) + "," + c.file.source[object.to:s.to] + "\n"
+		commentsBefore := c.file.commentsIn(span{s.from, object.from})
+		commentsAfter := c.file.source[object.to:s.to]
+		pending += commentsBefore + c.file.text(object) + "," + commentsAfter + "\n"
 	}
 	closeList()
 	switch {
@@ -67,7 +69,8 @@ func (c *conversion) forExpression(b *hclsyntax.Block, whole span) string {
 		c.refuse(b.DefRange(), "A dynamic block needs for_each and one content block.")
 		return "[]"
 	}
-	content, value := b.Body.Blocks[0], kindOf(b)
+	content := b.Body.Blocks[0]
+	value := kindOf(b)
 	if iterator := argument(b.Body, "iterator"); iterator != nil {
 		value = cmp.Or(hcl.ExprAsKeyword(iterator), value)
 	}
@@ -127,13 +130,16 @@ func (e entry) isFixed() bool { return e.constant && e.Type != "dynamic" }
 // checkOrder looks for entries that override each other. The Helm provider 2.x applies its blocks in the
 // order of their hashes, so the last entry of a list may not be the one that has won.
 func (c *conversion) checkOrder(kind string, blocks []*hclsyntax.Block) {
-	text := func(e entry) string { return strings.Join(strings.Fields(c.file.text(spanOf(e.Body.Range()))), " ") }
+	text := func(e entry) string {
+		return strings.Join(strings.Fields(c.file.text(spanOf(e.Body.Range()))), " ")
+	}
 	var earlier []entry
 	noted := false
 	for _, b := range blocks {
 		e := entryOf(b)
 		for _, other := range earlier {
-			switch line := other.DefRange().Start.Line; {
+			line := other.DefRange().Start.Line
+			switch {
 			case !e.canCover(other) && !other.canCover(e):
 			case e.isFixed() && other.isFixed():
 				if text(e) != text(other) {

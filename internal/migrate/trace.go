@@ -30,7 +30,8 @@ func (t trace) follow(s site, at place, n nesting) {
 	}
 	inner := at[0]
 	outer := at[1]
-	if loop, ok := outer.(*hclsyntax.ForExpr); ok && loop.CollExpr == inner && len(n) > 0 {
+	loop, isLoop := outer.(*hclsyntax.ForExpr)
+	if isLoop && loop.CollExpr == inner && len(n) > 0 {
 		t.checkKnown(s, inner)
 		for _, p := range pathsFromElement(loop) {
 			t.read(s, placeOf(s.argument.Expr, p), p[1:], n[1:])
@@ -56,7 +57,8 @@ func (t trace) follow(s site, at place, n nesting) {
 
 // read examines the steps with which the first expression of a place selects from a value that contains the object.
 func (t trace) read(s site, at place, steps path, n nesting) {
-	switch around, inside, reached := n.after(steps); {
+	around, inside, reached := n.after(steps)
+	switch {
 	case !reached:
 	case len(inside) == 0:
 		t.follow(s, at, around)
@@ -84,9 +86,11 @@ func (t trace) checkKnown(s site, e hclsyntax.Expression) {
 
 // leave continues with the readers of an argument whose value contains the object.
 func (t trace) leave(s site, n nesting) {
-	name, again := s.argument.Name, slices.Contains(t.passed, s.argument)
+	name := s.argument.Name
+	again := slices.Contains(t.passed, s.argument)
 	t.passed = append(t.passed, s.argument)
-	if t.leavesModule != nil && name != "depends_on" && (s.Type == "output" || s.Type == "module") {
+	crossesModules := name != "depends_on" && (s.Type == "output" || s.Type == "module")
+	if t.leavesModule != nil && crossesModules {
 		t.leavesModule(s)
 		t.leavesModule = nil
 	}
@@ -101,7 +105,8 @@ func (t trace) leave(s site, n nesting) {
 			t.refuse(at, "A JSON file calls its module, and may read attributes that a component lacks. Output only the ones that it needs.")
 		}
 		for _, call := range s.module.callers {
-			t.search(call.module, "module", call.label(), slices.Concat(instancesOf(call), n.in(level{key: s.label()})))
+			inCall := slices.Concat(instancesOf(call), n.in(level{key: s.label()}))
+			t.search(call.module, "module", call.label(), inCall)
 		}
 	case s.Type == "module" && name != "for_each":
 		t.enter(s, n)

@@ -50,9 +50,11 @@ func (r *release) follow(from block, alias string) {
 	r.checkRequirements(m)
 	// In a called module, a block without options only declares that the caller passes the configuration.
 	blocks := slices.DeleteFunc(m.providers(helmProvider, alias), func(b block) bool {
-		return len(m.callers) > 0 && len(b.Body.Blocks) == 0 && len(b.Body.Attributes) == min(len(alias), 1)
+		aliasArguments := min(len(alias), 1)
+		hasNoOptions := len(b.Body.Blocks) == 0 && len(b.Body.Attributes) == aliasArguments
+		return len(m.callers) > 0 && hasNoOptions
 	})
-	r.wiring.uses = append(r.wiring.uses, use{from, alias, len(blocks) == 0})
+	r.wiring.uses = append(r.wiring.uses, use{at: from, alias: alias, inherited: len(blocks) == 0})
 	switch {
 	case len(blocks) > 1:
 		r.refuse(blocks[1].DefRange(), "Several blocks configure its provider, as with an override file. Merge them first.")
@@ -71,7 +73,8 @@ func (r *release) follow(from block, alias string) {
 func (r *release) followCall(call block, alias string) {
 	if passed, ok := argument(call.Body, "providers").(*hclsyntax.ObjectConsExpr); ok {
 		for _, item := range passed.Items {
-			if inner, ok := helmAlias(item.KeyExpr); !ok || inner != alias {
+			inner, isHelm := helmAlias(item.KeyExpr)
+			if !isHelm || inner != alias {
 				continue
 			}
 			outer, ok := helmAlias(item.ValueExpr)
@@ -88,7 +91,9 @@ func (r *release) followCall(call block, alias string) {
 }
 
 func (w *wiring) merge(other wiring) {
-	w.uses, w.handovers, w.providers = union(w.uses, other.uses), union(w.handovers, other.handovers), union(w.providers, other.providers)
+	w.uses = union(w.uses, other.uses)
+	w.handovers = union(w.handovers, other.handovers)
+	w.providers = union(w.providers, other.providers)
 }
 
 func union[T comparable](all, more []T) []T {
@@ -140,13 +145,15 @@ func (w *wiring) add() []Note {
 // add passes this provider to the module in the same way as the Helm provider.
 func (h handover) add() {
 	passed, _ := argument(h.call.Body, "providers").(*hclsyntax.ObjectConsExpr)
-	f, key := h.call.file, providerName(componentType, h.inner)
+	f := h.call.file
+	key := providerName(componentType, h.inner)
 	for _, item := range passed.Items {
 		if strings.TrimSpace(f.text(spanOf(item.KeyExpr.Range()))) == key {
 			return
 		}
 	}
-	entry, at := key+" = "+providerName(componentType, h.outer), h.item.KeyExpr.Range().Start.Byte
+	entry := key + " = " + providerName(componentType, h.outer)
+	at := h.item.KeyExpr.Range().Start.Byte
 	if isBlank(f.source[f.lineStart(at):at]) {
 		f.insert(f.leadingStart(at), entry+"\n"+f.indentation(at))
 	} else {

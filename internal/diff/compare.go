@@ -63,7 +63,8 @@ func (d Depth) compare(at Path, before, after any) []Change {
 	for _, step := range slices.Compact(steps) {
 		changes = append(changes, d.compare(append(slices.Clip(at), step), was[step], is[step])...)
 	}
-	if len(changes) > 0 || len(steps) > 0 && !steps[0].item {
+	areMaps := len(steps) > 0 && !steps[0].item
+	if len(changes) > 0 || areMaps {
 		return changes
 	}
 	change, differs := Between(before, after)
@@ -77,7 +78,8 @@ func (d Depth) compare(at Path, before, after any) []Change {
 
 // Between compares two values as a whole. The change has no path.
 func Between(before, after any) (change Change, differs bool) {
-	if (before == nil) == (after == nil) && JSON(Reveal(before)) == JSON(Reveal(after)) {
+	samePresence := (before == nil) == (after == nil)
+	if samePresence && JSON(Reveal(before)) == JSON(Reveal(after)) {
 		return Change{}, false
 	}
 	change = Change{Before: opposite(before, after), After: opposite(after, before), from: before, to: after}
@@ -97,7 +99,8 @@ func (d Depth) children(before, after any) (from, to map[Step]any) {
 	if key := identifyingKey(was, is); key != "" {
 		return itemsBy(key, was), itemsBy(key, is)
 	}
-	from, to = itemsByIndex(was), itemsByIndex(is)
+	from = itemsByIndex(was)
+	to = itemsByIndex(is)
 	if len(was) == len(is) && len(from) == len(was) && len(to) == len(is) {
 		return from, to
 	}
@@ -108,7 +111,8 @@ func (d Depth) children(before, after any) (from, to map[Step]any) {
 func both[T any](before, after any, optional bool) (from, to T, ok bool) {
 	from, was := before.(T)
 	to, is := after.(T)
-	return from, to, was && is || optional && (was && after == nil || is && before == nil)
+	oneIsAbsent := (was && after == nil) || (is && before == nil)
+	return from, to, (was && is) || (optional && oneIsAbsent)
 }
 
 func (d Depth) fields(all map[string]any) map[Step]any {

@@ -15,8 +15,11 @@ func Counterpart(pointer string, own, other any) (translated string, ok bool) {
 		step := "/" + token
 		items := jsonvalue.Items(own)
 		own, _ = jsonvalue.ValueAt(own, step)
-		if index, err := strconv.Atoi(token); err == nil && 0 <= index && index < len(items) {
-			if index = sameItem(index, items, jsonvalue.Items(other)); index < 0 {
+		index, err := strconv.Atoi(token)
+		isItem := err == nil && 0 <= index && index < len(items)
+		if isItem {
+			index = sameItem(index, items, jsonvalue.Items(other))
+			if index < 0 {
 				return "", false
 			}
 			step = "/" + strconv.Itoa(index)

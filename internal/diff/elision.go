@@ -19,7 +19,8 @@ func (c Change) Elisions() map[string]bool {
 	elisions := map[string]bool{}
 	for _, sides := range [][2]any{{c.Before, c.After}, {c.After, c.Before}} {
 		for _, text := range jsonvalue.Texts(sides[0]) {
-			if IsElided(text) && !jsonvalue.ContainsText(sides[1], func(other string) bool { return other == text }) {
+			isSame := func(other string) bool { return other == text }
+			if IsElided(text) && !jsonvalue.ContainsText(sides[1], isSame) {
 				elisions[text] = true
 			}
 		}

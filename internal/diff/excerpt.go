@@ -21,7 +21,8 @@ var word = regexp.MustCompile(`[^ ,;&]*[ ,;&]|[^ ,;&]+`)
 // Excerpts returns the old and the new form of a line. If they are long, it returns a pair for each part
 // that differs instead, and "…" stands for the rest.
 func Excerpts(from, to string) []Line {
-	if len(from) <= longLine && len(to) <= longLine || from == to {
+	bothShort := len(from) <= longLine && len(to) <= longLine
+	if bothShort || from == to {
 		return []Line{{"-", from}, {"+", to}}
 	}
 	was := word.FindAllString(from, -1)
@@ -42,7 +43,10 @@ func Excerpts(from, to string) []Line {
 		if last.I2 < len(was) || tail > 0 {
 			after = "…"
 		}
-		lines = append(lines, Line{"-", before + string(a[head:len(a)-tail]) + after}, Line{"+", before + string(b[head:len(b)-tail]) + after})
+		lines = append(lines,
+			Line{"-", before + string(a[head:len(a)-tail]) + after},
+			Line{"+", before + string(b[head:len(b)-tail]) + after},
+		)
 	}
 	return lines
 }

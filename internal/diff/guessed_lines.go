@@ -34,11 +34,15 @@ func (c Change) withHarmlessLines(before, after any) Change {
 	plain := Change{Before: Reveal(before), After: Reveal(after)}.withoutPasswords()
 	was, wasText := guessedTextAt(before, plain.Before, at)
 	is, isText := guessedTextAt(after, plain.After, at)
-	if !wasText || !isText || was.mayReplaceSecretOf(is) || is.mayReplaceSecretOf(was) {
+	if !wasText || !isText {
+		return c
+	}
+	if was.mayReplaceSecretOf(is) || is.mayReplaceSecretOf(was) {
 		return c
 	}
 	numbers := numbersOf(was.secretLines(), is.secretLines())
-	c.Before, c.After = withText(c.Before, at, was.print(numbers)), withText(c.After, at, is.print(numbers))
+	c.Before = withText(c.Before, at, was.print(numbers))
+	c.After = withText(c.After, at, is.print(numbers))
 	return c
 }
 
@@ -96,7 +100,9 @@ func guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedTe
 		withoutGuesses = s.withoutGuesses
 	}
 	printable, _ := jsonvalue.ValueAt(withoutPasswords, pointer)
-	lines, masked, shown := strings.Split(text, "\n"), strings.Split(withoutGuesses, "\n"), strings.Split(fmt.Sprint(printable), "\n")
+	lines := strings.Split(text, "\n")
+	masked := strings.Split(withoutGuesses, "\n")
+	shown := strings.Split(fmt.Sprint(printable), "\n")
 	if !hasLines(withoutGuesses) || len(masked) != len(lines) || len(shown) != len(lines) {
 		return nil, false
 	}

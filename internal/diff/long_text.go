@@ -57,7 +57,10 @@ func Abridge(lines []Line) (shown []Line, omitted int) {
 	for _, line := range lines {
 		count[line.Sign]++
 	}
-	room := map[string]int{"-": max(shownChanges/2, shownChanges-count["+"]), "+": max(shownChanges/2, shownChanges-count["-"])}
+	room := map[string]int{
+		"-": max(shownChanges/2, shownChanges-count["+"]),
+		"+": max(shownChanges/2, shownChanges-count["-"]),
+	}
 	for _, line := range lines {
 		switch {
 		case line.Sign == " " && omitted > 0:

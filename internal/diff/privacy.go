@@ -33,9 +33,11 @@ func (p Privacy) Cover(object any) any {
 	return jsonvalue.MapAt(object, func(at jsonvalue.Path, leaf any) any {
 		matches := func(pattern []string) bool {
 			return len(pattern) <= len(at) &&
-				slices.EqualFunc(pattern, at[:len(pattern)], func(want, token string) bool { return want == "*" || want == token })
+				slices.EqualFunc(pattern, at[:len(pattern)], func(want, token string) bool {
+					return want == "*" || want == token
+				})
 		}
-		if slices.ContainsFunc(patterns, matches) || p.IsSecret != nil && p.IsSecret(fmt.Sprint(leaf)) {
+		if slices.ContainsFunc(patterns, matches) || (p.IsSecret != nil && p.IsSecret(fmt.Sprint(leaf))) {
 			return hide(leaf)
 		}
 		return p.coverGuesses(leaf)

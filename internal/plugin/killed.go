@@ -9,10 +9,12 @@ import (
 // noteKilled marks a record in memory as interrupted if its run has stopped without a result. Only the
 // Lease can tell, so a run without one counts as running.
 func (p *Plugin) noteKilled(ctx context.Context, rec *record.Record) {
-	if rec.Phase == record.Ready || rec.Phase == record.Error || rec.Reason == record.StatusSuspended {
+	hasResult := rec.Phase == record.Ready || rec.Phase == record.Error
+	if hasResult || rec.Reason == record.StatusSuspended {
 		return
 	}
-	if _, stale, err := record.NewLease(p.Access, rec.Identity(p.Access)).Peek(ctx); err == nil && stale {
+	_, stale, err := record.NewLease(p.Access, rec.Identity(p.Access)).Peek(ctx)
+	if err == nil && stale {
 		rec.Reason = record.ReasonInterrupted
 	}
 }

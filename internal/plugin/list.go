@@ -57,8 +57,8 @@ func (p *Plugin) List(ctx context.Context) error {
 	}
 	rows := [][]string{{"NAMESPACE", "NAME", "STATE", "HEALTH", "REVISION", "CHART", "APP VERSION", "UPDATED"}}
 	for _, s := range all {
-		rows = append(rows, []string{s.Namespace, s.Name, s.State, string(s.Health), fmt.Sprint(s.Revision), chartOf(s.Chart, s.ChartVersion),
-			s.AppVersion, s.Updated.Format(time.RFC3339)})
+		rows = append(rows, []string{s.Namespace, s.Name, s.State, string(s.Health), fmt.Sprint(s.Revision),
+			chartOf(s.Chart, s.ChartVersion), s.AppVersion, s.Updated.Format(time.RFC3339)})
 	}
 	if p.Namespace != "" {
 		for i := range rows {

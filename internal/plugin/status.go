@@ -54,7 +54,8 @@ func (p *Plugin) Status(ctx context.Context, name string, options StatusOptions)
 	default:
 		p.print(slices.Concat(p.tree(last), ending(last, diagnosis))...)
 	}
-	if err == nil && last.Result != follow.Ready && last.Result != follow.Deleted {
+	succeeded := last.Result == follow.Ready || last.Result == follow.Deleted
+	if err == nil && !succeeded {
 		return ErrNotReady
 	}
 	return err
@@ -64,10 +65,12 @@ const hiddenLogs = "Logs are hidden, because only an apply can mask the secret i
 
 // ending returns the lines that explain the result.
 func ending(s *follow.Snapshot, diagnosis []string) []string {
+	history := s.Record.History
+	rolledBack := len(history) > 0 && history[len(history)-1].Result == record.ReasonRolledBack
 	var lines []string
 	if s.Cause != "" {
 		lines = append(lines, "", s.Cause)
-	} else if history := s.Record.History; s.Result != follow.Running && len(history) > 0 && history[len(history)-1].Result == record.ReasonRolledBack {
+	} else if s.Result != follow.Running && rolledBack {
 		lines = append(lines, "", "The last apply was rolled back to this revision.")
 	}
 	if cause := s.Record.LastCause(); cause != "" && len(lines) > 0 {
@@ -83,7 +86,8 @@ func ending(s *follow.Snapshot, diagnosis []string) []string {
 // tree returns the groups of a snapshot with their objects.
 func (p *Plugin) tree(s *follow.Snapshot) []string {
 	lines := []string{s.Headline()}
-	if health := string(s.Report.Health); s.Result != follow.Failed && !strings.HasSuffix(lines[0], health) {
+	health := string(s.Report.Health)
+	if s.Result != follow.Failed && !strings.HasSuffix(lines[0], health) {
 		lines[0] += ", " + health
 	}
 	width := 0
@@ -92,10 +96,12 @@ func (p *Plugin) tree(s *follow.Snapshot) []string {
 	}
 	for i, group := range s.Groups {
 		branch, trunk := branches(i, len(s.Groups))
-		lines = append(lines, fmt.Sprintf("%s%s: %d of %d done", branch, group.Heading(), group.Done(), len(group.Objects)))
+		lines = append(lines,
+			fmt.Sprintf("%s%s: %d of %d done", branch, group.Heading(), group.Done(), len(group.Objects)))
 		for j, o := range group.Objects {
 			twig, _ := branches(j, len(group.Objects))
-			lines = append(lines, fmt.Sprintf("%s%s%s %-*s   %s", trunk, twig, markOf(o), width, o.Key, p.oneLine(o.Status())))
+			lines = append(lines,
+				fmt.Sprintf("%s%s%s %-*s   %s", trunk, twig, markOf(o), width, o.Key, p.oneLine(o.Status())))
 		}
 	}
 	return lines
@@ -161,7 +167,13 @@ func statusOf(s *follow.Snapshot, diagnosis []string) status {
 	for _, group := range s.Groups {
 		objects := make([]objectStatus, len(group.Objects))
 		for i, o := range group.Objects {
-			objects[i] = objectStatus{ID: o.Key, State: o.State, Message: o.Message, Done: o.Done, Pods: map[string]string{}}
+			objects[i] = objectStatus{
+				ID:      o.Key,
+				State:   o.State,
+				Message: o.Message,
+				Done:    o.Done,
+				Pods:    map[string]string{},
+			}
 			for _, pod := range o.Pods {
 				objects[i].Pods[pod.Name] = pod.State
 			}

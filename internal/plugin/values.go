@@ -18,7 +18,8 @@ func (p *Plugin) Values(ctx context.Context, name string) error {
 	}
 	values := map[string]any(rec.Values)
 	if !rec.KeepsTestsAndValues() {
-		if values, err = p.formerValues(ctx, rec); err != nil {
+		values, err = p.formerValues(ctx, rec)
+		if err != nil {
 			return err
 		}
 	}
@@ -44,7 +45,8 @@ func (p *Plugin) Values(ctx context.Context, name string) error {
 // formerValues returns the values of a record that only has the attributes, if they need no merging.
 func (p *Plugin) formerValues(ctx context.Context, rec *record.Record) (map[string]any, error) {
 	values, isObject := rec.Inputs["values"].(map[string]any)
-	if !isObject && rec.Inputs["values"] != nil || rec.Inputs["set"] != nil || rec.Inputs["values_from"] != nil {
+	hasOtherForm := !isObject && rec.Inputs["values"] != nil
+	if hasOtherForm || rec.Inputs["set"] != nil || rec.Inputs["values_from"] != nil {
 		return nil, follow.NotRecorded(rec.Identity(p.Access), "values")
 	}
 	live, err := health.ReadLive(ctx, p.Access, rec, rec.Owner())

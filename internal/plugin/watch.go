@@ -14,7 +14,9 @@ import (
 )
 
 // watch shows the progress of a rollout, and returns its last snapshot.
-func (p *Plugin) watch(ctx context.Context, access *session.Access, rec *record.Record, timeout time.Duration) (*follow.Snapshot, error) {
+func (p *Plugin) watch(
+	ctx context.Context, access *session.Access, rec *record.Record, timeout time.Duration,
+) (*follow.Snapshot, error) {
 	switch {
 	case p.JSON:
 		return follow.Watch(ctx, access, rec, timeout, p.asJSON())
@@ -47,8 +49,10 @@ func (p *Plugin) asJSON() follow.Observer {
 	// If the output fails, Status notices that when it prints the result.
 	return follow.Observer{
 		Changed: func(now *follow.Snapshot) {
-			if current := statusOf(now, nil); !now.Result.IsFinal() && !reflect.DeepEqual(current, before) {
-				_, before = p.printJSON(current, ""), current
+			current := statusOf(now, nil)
+			if !now.Result.IsFinal() && !reflect.DeepEqual(current, before) {
+				_ = p.printJSON(current, "")
+				before = current
 			}
 		},
 		Logged: func(line follow.LogLine) {

@@ -24,7 +24,8 @@ func RepeatsIn(content map[string]any, chosen func(list string) bool) (found Rep
 		case []any:
 			for i, item := range v {
 				_, isMap := item.(map[string]any)
-				if isMap && i > 0 && reflect.DeepEqual(item, v[i-1]) && chosen(at.Pointer()) {
+				isRepeat := isMap && i > 0 && reflect.DeepEqual(item, v[i-1])
+				if isRepeat && chosen(at.Pointer()) {
 					found = append(found, append(at, strconv.Itoa(i)).Pointer())
 				} else {
 					visit(item, append(at, strconv.Itoa(i)))
@@ -64,7 +65,10 @@ func (r Repeats) RestoreAsIn(later, dropped map[string]any) map[string]any {
 	for _, pointer := range r {
 		list, i := splitIndex(pointer)
 		items := listAt(restored, list)
-		if len(listAt(later, r.Shift(list))) == len(listAt(dropped, r.Shift(list))) && i > 0 && i <= len(items) {
+		shifted := r.Shift(list)
+		sameLength := len(listAt(later, shifted)) == len(listAt(dropped, shifted))
+		hasOriginal := i > 0 && i <= len(items)
+		if sameLength && hasOriginal {
 			SetValueAt(restored, list, slices.Insert(items, i, without(items[i-1], "", nil)))
 		}
 	}
@@ -77,7 +81,8 @@ func (r Repeats) Shift(pointer string) string {
 		list, dropped := splitIndex(repeat)
 		rest, within := strings.CutPrefix(pointer, list+"/")
 		token, _, _ := strings.Cut(rest, "/")
-		if i, err := strconv.Atoi(token); within && err == nil && i >= dropped {
+		i, err := strconv.Atoi(token)
+		if within && err == nil && i >= dropped {
 			pointer = list + "/" + strconv.Itoa(i-1) + rest[len(token):]
 		}
 	}

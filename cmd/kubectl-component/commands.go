@@ -115,7 +115,9 @@ func (c *commands) connect() error {
 		return err
 	}
 	// Without a kubeconfig, the library assumes an unprotected server on this machine.
-	if raw, _ := c.kube.ToRawKubeConfigLoader().RawConfig(); len(raw.Clusters) == 0 && *c.kube.APIServer == "" && strings.HasPrefix(config.Host, "http://") {
+	raw, _ := c.kube.ToRawKubeConfigLoader().RawConfig()
+	hasNoServer := len(raw.Clusters) == 0 && *c.kube.APIServer == ""
+	if hasNoServer && strings.HasPrefix(config.Host, "http://") {
 		return errors.New("no kubeconfig was found: set KUBECONFIG, or add --kubeconfig")
 	}
 	c.plugin.Namespace, _, err = c.kube.ToRawKubeConfigLoader().Namespace()

@@ -57,7 +57,8 @@ func run(ctx context.Context) int {
 
 // redraws reports whether the output is a terminal that can move its cursor.
 func redraws() bool {
-	return term.IsTerminal(int(os.Stdout.Fd())) && os.Getenv("TERM") != "dumb" && (runtime.GOOS != "windows" || os.Getenv("WT_SESSION") != "")
+	knowsEscapes := os.Getenv("TERM") != "dumb" && (runtime.GOOS != "windows" || os.Getenv("WT_SESSION") != "")
+	return term.IsTerminal(int(os.Stdout.Fd())) && knowsEscapes
 }
 
 func size() (columns, rows int) {

@@ -27,21 +27,26 @@ func changesOf(root string, modules []*module) ([]Change, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var changes []Change
-	contents := map[string]string{}
+	contents := map[string]string{} // by the path without symbolic links
 	for _, m := range modules {
 		for _, f := range m.files {
 			target, err := realPath(f.path)
 			if err != nil {
 				return nil, err
 			}
+
 			content := f.content()
-			if content == f.original && !m.deploys() {
-				continue // The folder may only hold files to which modules link.
+			if content == f.original && !m.mayDeploy() {
+				// A folder such as common/ only holds files to which modules link. It does not object to their changes.
+				continue
 			}
+
 			name, err := filepath.Rel(realRoot, target)
 			earlier, seen := contents[target]
 			contents[target] = content
+			// Unchanged files are skipped before the last case, because those may link to any place.
 			switch {
 			case seen && earlier != content:
 				return nil, fmt.Errorf("several modules link to %s, and need different changes in it: replace the links by copies", target)
@@ -50,6 +55,7 @@ func changesOf(root string, modules []*module) ([]Change, error) {
 			case err != nil || !filepath.IsLocal(name):
 				return nil, fmt.Errorf("%s links to %s, outside the directory: name a directory that contains both", f.path, target)
 			}
+
 			if _, err := parse(f.path, content); err != nil {
 				return nil, fmt.Errorf("the conversion has a bug, please report it: its result would be %w", err)
 			}
@@ -64,6 +70,7 @@ func changesOf(root string, modules []*module) ([]Change, error) {
 	return changes, nil
 }
 
+// realPath returns an absolute path without symbolic links.
 func realPath(path string) (string, error) {
 	path, err := filepath.Abs(path)
 	if err != nil {
@@ -77,10 +84,12 @@ func (c Change) Diff() (string, error) {
 	lines := func(text string) []string {
 		all := slices.Collect(strings.Lines(text))
 		if last := len(all) - 1; last >= 0 && !strings.HasSuffix(text, "\n") {
+			// The unified format has this marker, without which patch would expect a line break.
 			all[last] += "\n\\ No newline at end of file\n"
 		}
 		return all
 	}
+
 	return difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
 		A:        lines(c.Before),
 		B:        lines(c.After),
@@ -99,6 +108,8 @@ func (r *Result) Write() error {
 			_ = os.Remove(name) // After a rename, the file no longer exists.
 		}
 	}()
+
+	// Write each new content into a temporary file beside its target, with the same permissions.
 	for _, c := range r.Changes {
 		info, err := os.Stat(c.target)
 		if err != nil {
@@ -114,6 +125,7 @@ func (r *Result) Write() error {
 			return fmt.Errorf("cannot write %s, so no file was changed: %w", c.Name, err)
 		}
 	}
+
 	for i, c := range r.Changes {
 		if err := os.Rename(prepared[i], c.target); err != nil {
 			return fmt.Errorf("cannot replace %s, after %d other files were changed: %w", c.Name, i, err)

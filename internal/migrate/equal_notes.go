@@ -13,6 +13,7 @@ func (r *Result) NoteLines() []string {
 	var groups [][]Note
 	for _, note := range r.Notes {
 		i := slices.IndexFunc(groups, func(group []Note) bool { return group[0].Text == note.Text })
+		// The user has to act on each release that is not converted, and on each remote module with releases.
 		needsOwnLine := note.Stays || strings.HasPrefix(note.Subject, "module.")
 		if i < 0 || needsOwnLine {
 			groups = append(groups, []Note{note})
@@ -20,6 +21,7 @@ func (r *Result) NoteLines() []string {
 			groups[i] = append(groups[i], note)
 		}
 	}
+
 	var lines []string
 	for _, group := range groups {
 		lines = append(lines, group[0].String())

@@ -19,15 +19,15 @@ func argument(body *hclsyntax.Body, name string) hclsyntax.Expression {
 	return nil
 }
 
-// inOrder returns the arguments of a body in the order of the text.
-func inOrder(body *hclsyntax.Body) []*hclsyntax.Attribute {
+// argumentsInOrder returns the arguments of a body in the order of the text.
+func argumentsInOrder(body *hclsyntax.Body) []*hclsyntax.Attribute {
 	return slices.SortedFunc(maps.Values(body.Attributes), func(a, b *hclsyntax.Attribute) int {
 		return a.SrcRange.Start.Byte - b.SrcRange.Start.Byte
 	})
 }
 
-// kindOf returns the type of a nested block, or the type that a dynamic block generates.
-func kindOf(b *hclsyntax.Block) string {
+// blockTypeOf returns the type of a nested block, or the type that a dynamic block generates.
+func blockTypeOf(b *hclsyntax.Block) string {
 	if b.Type == "dynamic" && len(b.Labels) == 1 {
 		return b.Labels[0]
 	}
@@ -39,6 +39,7 @@ func constant(e hclsyntax.Expression, kind cty.Type) (cty.Value, bool) {
 	if e == nil {
 		return cty.NullVal(kind), true
 	}
+
 	value, diagnostics := e.Value(nil)
 	if diagnostics.HasErrors() || !value.IsWhollyKnown() {
 		return cty.NilVal, false
@@ -56,6 +57,7 @@ func constantText(e hclsyntax.Expression) (string, bool) {
 	return value.AsString(), true
 }
 
+// isNull reports whether an expression is missing, or is a constant null.
 func isNull(e hclsyntax.Expression) bool {
 	value, ok := constant(e, cty.DynamicPseudoType)
 	return ok && value.IsNull()
@@ -70,18 +72,20 @@ func isEmpty(e hclsyntax.Expression) bool {
 // knownPrefix returns the text with which the value of an expression certainly begins.
 func knownPrefix(e hclsyntax.Expression) string {
 	if template, ok := e.(*hclsyntax.TemplateExpr); ok && len(template.Parts) > 0 {
+		// For "s3://${var.bucket}", this is "s3://".
 		e = template.Parts[0]
 	}
 	text, _ := constantText(e)
 	return text
 }
 
-// dotted returns a reference without its indexes, such as helm.eu. It is empty for any other expression.
-func dotted(e hcl.Expression) string {
+// dottedName returns a reference without its indexes, such as helm.eu. It is empty for any other expression.
+func dottedName(e hcl.Expression) string {
 	traversal, diagnostics := hcl.AbsTraversalForExpr(e)
 	if diagnostics.HasErrors() {
 		return ""
 	}
+
 	names := []string{traversal.RootName()}
 	for _, step := range traversal {
 		if attribute, ok := step.(hcl.TraverseAttr); ok {
@@ -97,31 +101,35 @@ func keyOf(item hclsyntax.ObjectConsItem) string {
 	return text
 }
 
-// showsNull reports whether the code of the module shows that an expression can be null: it ends in a null,
+// isVisiblyNullable reports whether the code of the module shows that an expression can be null: it ends in a null,
 // or in a variable whose default is null. seen has the local values that were already examined.
-func (m *module) showsNull(e hclsyntax.Expression, seen map[string]bool) bool {
-	shows := func(e hclsyntax.Expression) bool { return m.showsNull(e, seen) }
+func (m *module) isVisiblyNullable(e hclsyntax.Expression, seen map[string]bool) bool {
+	shows := func(e hclsyntax.Expression) bool { return m.isVisiblyNullable(e, seen) }
 	switch e := e.(type) {
 	case nil:
-		return false
+		return false // The argument is missing, as in a locals block that defines other values.
 	case *hclsyntax.ParenthesesExpr:
 		return shows(e.Expression)
 	case *hclsyntax.TemplateWrapExpr:
-		return shows(e.Wrapped)
+		return shows(e.Wrapped) // "${var.a}" has the value of var.a, even if that is null.
 	case *hclsyntax.ConditionalExpr:
-		// The condition usually guards a variable in a result against null.
+		// Only a literal null counts. The condition usually guards a variable, as in var.a == null ? "x" : var.a.
 		return isNull(e.TrueResult) || isNull(e.FalseResult)
 	case *hclsyntax.FunctionCallExpr:
+		// try can return any of its arguments, and lookup its third one, which is the default.
 		isLookupWithDefault := e.Name == "lookup" && len(e.Args) == 3
 		return (e.Name == "try" && slices.ContainsFunc(e.Args, shows)) || (isLookupWithDefault && shows(e.Args[2]))
 	}
+
 	p := pathOf(e)
 	switch {
 	case len(p) != 2:
+		// This is neither var.NAME nor local.NAME. A longer path, such as var.a.b, is not followed.
 		return isNull(e)
 	case p.name(0) == "var":
 		return slices.ContainsFunc(m.blocks("variable", p.name(1)), func(b block) bool {
 			fallback := argument(b.Body, "default")
+			// A variable without a default is required.
 			return fallback != nil && isNull(fallback)
 		})
 	case p.name(0) == "local" && !seen[p.name(1)]:
@@ -133,10 +141,10 @@ func (m *module) showsNull(e hclsyntax.Expression, seen map[string]bool) bool {
 	return false
 }
 
-// orDefault returns the code of an expression, with a fallback if a null is plain to see. Any other null
+// codeWithFallback returns the code of an expression, with a fallback if a null is plain to see. Any other null
 // fails the plan, because the result is a required argument, a condition, or a part of a template.
-func (b block) orDefault(e hclsyntax.Expression, fallback string) string {
-	if b.module.showsNull(e, map[string]bool{}) {
+func (b block) codeWithFallback(e hclsyntax.Expression, fallback string) string {
+	if b.module.isVisiblyNullable(e, map[string]bool{}) {
 		return "coalesce(" + b.file.code(e) + ", " + fallback + ")"
 	}
 	return b.file.code(e)
@@ -150,13 +158,15 @@ const (
 	never  condition = "false"
 )
 
-// condition returns when a boolean argument is true. The default applies if it is missing or null.
-func (b block) condition(name string, fallback condition) condition {
+// conditionOf returns the code that says whether a boolean argument is true. The fallback applies if it is
+// missing or null.
+func (b block) conditionOf(name string, fallback condition) condition {
 	e := argument(b.Body, name)
 	value, known := constant(e, cty.Bool)
 	switch {
 	case !known:
-		code := b.orDefault(e, string(fallback))
+		code := b.codeWithFallback(e, string(fallback))
+		// Callers append "||" or "?". So a ? b : c needs parentheses, unless a coalesce is now around it.
 		_, ambiguous := e.(*hclsyntax.ConditionalExpr)
 		if ambiguous && code == b.file.code(e) {
 			code = "(" + code + ")"
@@ -170,6 +180,7 @@ func (b block) condition(name string, fallback condition) condition {
 	return never
 }
 
+// or returns the code for c || other, and simplifies it if one of them is constant.
 func (c condition) or(other condition) condition {
 	switch {
 	case c == always || other == never:
@@ -180,7 +191,7 @@ func (c condition) or(other condition) condition {
 	return c + " || " + other
 }
 
-// choose returns the code for one of two texts.
+// choose returns the code that gives the text yes if the condition is true, and otherwise no.
 func (c condition) choose(yes, no string) string {
 	yes = `"` + yes + `"`
 	no = `"` + no + `"`

@@ -40,23 +40,29 @@ type edit struct {
 	text string
 }
 
+// parse parses a file, and notes its encoding and the places of its comments.
 func parse(path, content string) (*file, error) {
 	if strings.HasPrefix(content, "\xff\xfe") || strings.HasPrefix(content, "\xfe\xff") {
 		return nil, fmt.Errorf("%s is encoded in UTF-16, which Terraform cannot read: save it as UTF-8", path)
 	}
+
 	f := &file{path: path, original: content}
 	f.source, f.bom = strings.CutPrefix(content, byteOrderMark)
 	lines := strings.Count(f.source, "\n")
 	if lines > 0 && lines == strings.Count(f.source, "\r\n") {
+		// New code is written with LF. For a file from Windows, content converts all lines back at the end.
 		f.source = strings.ReplaceAll(f.source, "\r\n", "\n")
 		f.crlf = true
 	}
+
 	parsed, diagnostics := hclsyntax.ParseConfig([]byte(f.source), path, hcl.InitialPos)
 	if diagnostics.HasErrors() {
 		// The later errors of a file usually follow from the first one.
 		return nil, errors.Join(errors.New("invalid HCL in "+path), diagnostics.Errs()[0])
 	}
 	f.body, _ = parsed.Body.(*hclsyntax.Body)
+
+	// The syntax tree has no comments. The token of a # comment includes its line break, which the span omits.
 	tokens, _ := hclsyntax.LexConfig([]byte(f.source), path, hcl.InitialPos)
 	for _, token := range tokens {
 		if token.Type == hclsyntax.TokenComment {
@@ -83,19 +89,23 @@ func (f *file) insertAfter(end int, text string) {
 	f.insert(end, text)
 }
 
-// text returns a part of the source with the file's edits and further ones. An edit hides those inside it.
+// text returns a part of the source with the file's edits and further ones. If an edit lies inside another one,
+// only the outer one is applied: its text is expected to contain the result of the inner one.
 func (f *file) text(part span, more ...edit) string {
 	edits := slices.DeleteFunc(slices.Concat(more, f.edits), func(e edit) bool { return !part.contains(e.span) })
 	slices.SortStableFunc(edits, func(a, b edit) int {
 		bothReplace := a.from < a.to && b.from < b.to
 		if a.from == b.from && bothReplace {
-			return cmp.Compare(b.to, a.to)
+			return cmp.Compare(b.to, a.to) // The outer edit comes first.
 		}
+		// An insertion comes before a replacement that begins at the same offset, so both are applied.
 		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))
 	})
+
 	var text strings.Builder
 	at := part.from
 	for _, e := range edits {
+		// An edit that begins earlier lies inside the one that was applied last.
 		if e.from >= at {
 			text.WriteString(f.source[at:e.from] + e.text)
 			at = e.to
@@ -118,6 +128,7 @@ func (f *file) content() string {
 	if len(f.edits) == 0 {
 		return f.original
 	}
+
 	text := formatLike(f.source, f.text(span{0, len(f.source)}))
 	if f.crlf {
 		text = strings.ReplaceAll(text, "\n", "\r\n")
@@ -140,8 +151,11 @@ func formatLike(former, text string) string {
 
 // indented formats the content of a block, with unit for each level. It does not indent the first line.
 func indented(content, unit string) string {
+	// The formatter indents the content correctly if it is inside a block, which is cut off again at the end.
 	const open, closing = "block {\n", "\n}"
 	text := format(open + content + closing)
+
+	// It uses two spaces for each level. Replace them, except in a heredoc, where they are a part of the value.
 	tokens, _ := hclsyntax.LexConfig([]byte(text), "", hcl.InitialPos)
 	var result strings.Builder
 	at := 0
@@ -153,6 +167,7 @@ func indented(content, unit string) string {
 		}
 		result.WriteString(gap + string(token.Bytes))
 		at = token.Range.End.Byte
+
 		switch token.Type {
 		case hclsyntax.TokenOHeredoc:
 			heredocs++

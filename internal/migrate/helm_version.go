@@ -22,12 +22,14 @@ const (
 	bothVersions
 )
 
-// helmVersion returns the version for which the release is written. It needs the wiring.
+// helmVersion returns the version for which the release is written. findProviders must have run before.
 func (r *release) helmVersion() helmVersion {
 	own := versionBySyntax(r.Body, "set", "set_list", "set_sensitive", "set_wo", "postrender")
 	if own != unclearVersion {
 		return own
 	}
+
+	// Otherwise, look at its provider blocks, and at each module on the way from the release to them.
 	var signs []helmVersion
 	for _, b := range r.wiring.providers {
 		signs = append(signs, versionBySyntax(b.Body, "kubernetes", "registry", "registries", "experiments"))
@@ -35,16 +37,19 @@ func (r *release) helmVersion() helmVersion {
 	for _, u := range r.wiring.uses {
 		signs = append(signs, cmp.Or(u.at.module.requiredVersion(), u.at.module.lockedVersion()))
 	}
+
 	if slices.Contains(signs, version2) && slices.Contains(signs, version3) {
 		return bothVersions
 	}
-	return cmp.Or(signs...)
+	return cmp.Or(signs...) // the first one that is not unclearVersion
 }
 
 // versionBySyntax looks for names that are blocks in 2.x, and arguments in 3.x.
 func versionBySyntax(body *hclsyntax.Body, names ...string) helmVersion {
 	switch {
-	case slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return slices.Contains(names, kindOf(b)) }):
+	case slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool {
+		return slices.Contains(names, blockTypeOf(b))
+	}):
 		return version2
 	case slices.ContainsFunc(names, func(name string) bool { return body.Attributes[name] != nil }):
 		return version3
@@ -52,15 +57,19 @@ func versionBySyntax(body *hclsyntax.Body, names ...string) helmVersion {
 	return unclearVersion
 }
 
+// requiredVersion returns the version to which required_providers limits the Helm provider.
 func (m *module) requiredVersion() helmVersion {
 	terraform, required := m.requirements()
 	if required == nil || argument(required.Body, helmProvider) == nil {
 		return unclearVersion
 	}
+
+	// The entry is an object with a version, or in older code the constraint itself.
 	entry := argument(required.Body, helmProvider)
 	return versionByConstraint(cmp.Or(terraform.file.fieldsOf(entry).items["version"], entry))
 }
 
+// lockedVersion returns the version of the Helm provider in the lock file. A missing or invalid file shows none.
 func (m *module) lockedVersion() helmVersion {
 	path := filepath.Join(m.folder, ".terraform.lock.hcl")
 	content, err := os.ReadFile(path)
@@ -71,6 +80,7 @@ func (m *module) lockedVersion() helmVersion {
 	if err != nil {
 		return unclearVersion
 	}
+
 	for _, b := range lock.body.Blocks {
 		if len(b.Labels) == 1 && strings.HasSuffix(b.Labels[0], "/hashicorp/helm") {
 			return versionByConstraint(argument(b.Body, "version"))
@@ -85,6 +95,7 @@ var (
 	onlyVersion3 = regexp.MustCompile(`^(=|~>|>=?)?3\b`)
 )
 
+// versionByConstraint returns the only major version that a constraint such as ">= 2.9, < 3.0.0" allows.
 func versionByConstraint(e hclsyntax.Expression) helmVersion {
 	text, _ := constantText(e)
 	parts := strings.Split(strings.ReplaceAll(text, " ", ""), ",")

@@ -7,6 +7,7 @@ import (
 
 func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 
+// lineStart returns where the line with an offset begins.
 func (f *file) lineStart(at int) int { return strings.LastIndexByte(f.source[:at], '\n') + 1 }
 
 // indentation returns the white space at the start of the line with an offset.
@@ -21,6 +22,8 @@ func (f *file) leadingStart(at int) int {
 		if c.to > at {
 			continue
 		}
+
+		// Code or a blank line ends the comments. A comment after code in its line belongs to that code.
 		gap := f.source[c.to:at]
 		isSeparated := !isBlank(gap) || strings.Count(gap, "\n") > 1
 		if isSeparated || !isBlank(f.source[f.lineStart(c.from):c.from]) {
@@ -62,25 +65,32 @@ func (f *file) removals(spans []span) []edit {
 		rest, _, _ := strings.Cut(f.source[s.to:], "\n")
 		start := f.lineStart(s.from)
 		if isBlank(f.source[start:s.from]) && isBlank(rest) {
+			// Nothing else is in its lines, so remove the indentation and the line break, too.
 			s = span{start, s.to + len(rest) + 1}
 		}
+
 		last := len(edits) - 1
 		if last >= 0 && isBlank(f.source[edits[last].to:s.from]) {
+			// Only white space separates it from the previous span, so one edit removes both.
 			edits[last].to = s.to
 			continue
 		}
 		edits = append(edits, edit{span: s})
 	}
+
 	for i, e := range edits {
 		if e.from != f.lineStart(e.from) {
-			continue
+			continue // The line remains, because it has other code.
 		}
+
 		above := f.source[f.lineStart(e.from-1):e.from]
 		below, _, _ := strings.Cut(f.source[e.to:], "\n")
 		switch {
 		case isBlank(above) && (isBlank(below) || strings.HasPrefix(strings.TrimSpace(below), "}")):
+			// Two blank lines would meet, or the block would end with one.
 			edits[i].from -= len(above)
 		case isBlank(below) && strings.HasSuffix(strings.TrimSpace(above), "{"):
+			// The block would begin with a blank line.
 			edits[i].to += len(below) + 1
 		}
 	}

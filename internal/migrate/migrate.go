@@ -4,6 +4,8 @@
 // release only if no value makes the result deploy other objects. A null that the code does not show fails the plan.
 // So does an option without a counterpart, if a caller turns it on.
 // The exception is the order of computed set blocks, which the Helm provider 2.x does not define. They get a note.
+//
+// A release "stays" if it is not converted: its helm_release block remains as it is, and a note gives the reason.
 package migrate
 
 import (
@@ -47,17 +49,19 @@ func (n Note) String() string {
 	return fmt.Sprintf("%s:%d: %s: %s", n.File, n.Line, n.Subject, n.Text)
 }
 
-// A report collects the notes about one subject.
+// A report collects the notes about one subject. obstacles are the reasons why a release cannot be converted.
 type report struct {
 	subject          string
 	notes, obstacles []Note
 }
 
+// note tells the user what to do or check. The release is converted all the same.
 func (r *report) note(at hcl.Range, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	r.notes = append(r.notes, Note{File: at.Filename, Line: at.Start.Line, Subject: r.subject, Text: text})
 }
 
+// refuse records a reason why the release cannot be converted. One such reason leaves the whole release as it is.
 func (r *report) refuse(at hcl.Range, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	r.obstacles = append(r.obstacles,
@@ -71,12 +75,15 @@ func Directory(root string, options Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	// Decide for all releases whether they can be converted, before the first edit is planned.
 	result := &Result{}
 	var converted []*release
 	for _, m := range modules {
 		remote, count := m.remoteNotes()
 		result.Notes = slices.Concat(result.Notes, m.rawFileNotes(), remote)
 		result.Remote += count
+
 		for _, r := range m.releases(options) {
 			r.examine()
 			if len(r.obstacles) > 0 {
@@ -93,17 +100,18 @@ func Directory(root string, options Options) (*Result, error) {
 
 	// References come first, because the other steps copy expressions that contain them.
 	repairReferences(converted)
-	var needed wiring
+	var needed wiring // the provider blocks and requirements, which several releases can share
 	for _, r := range converted {
 		r.rewrite()
 		needed.merge(r.wiring)
 	}
-	result.Notes = append(result.Notes, needed.add()...)
+	result.Notes = append(result.Notes, needed.addToFiles()...)
 
 	slices.SortStableFunc(result.Notes, func(a, b Note) int {
 		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
 	})
 	result.Notes = slices.Compact(result.Notes)
+
 	result.Changes, err = changesOf(root, modules)
 	if err != nil {
 		return nil, err

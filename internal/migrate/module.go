@@ -23,7 +23,8 @@ type module struct {
 	json, tests []rawFile
 	// declarations are the places at which other files, such as those of tests and Terragrunt, name the Helm provider.
 	declarations []hcl.Range
-	callers      []block
+	// callers are the module blocks that call this module by a local path.
+	callers []block
 	// jsonCalls are the places at which JSON files call the module.
 	jsonCalls []hcl.Range
 	// called has the module of each call whose source is in the directory.
@@ -33,10 +34,10 @@ type module struct {
 // A rawFile is not parsed, but only searched for words.
 type rawFile struct{ path, text string }
 
-// find returns the first line that contains a text.
-func (u rawFile) find(text string) (hcl.Range, bool) {
-	before, _, found := strings.Cut(u.text, text)
-	return hcl.Range{Filename: u.path, Start: hcl.Pos{Line: 1 + strings.Count(before, "\n")}}, found
+// find returns the position of the first line that contains a text, and whether there is one.
+func (raw rawFile) find(text string) (hcl.Range, bool) {
+	before, _, found := strings.Cut(raw.text, text)
+	return hcl.Range{Filename: raw.path, Start: hcl.Pos{Line: 1 + strings.Count(before, "\n")}}, found
 }
 
 // A block is a block at the top of a file.
@@ -55,6 +56,7 @@ func load(root string) ([]*module, error) {
 	} else if !info.IsDir() {
 		return nil, fmt.Errorf("%s is a file: name the directory of the module", root)
 	}
+
 	byFolder := map[string]*module{}
 	var invalid []error
 	err := fs.WalkDir(os.DirFS(root), ".", func(name string, entry fs.DirEntry, err error) error {
@@ -63,26 +65,31 @@ func load(root string) ([]*module, error) {
 		case hidden && entry.IsDir():
 			return fs.SkipDir // such as .terraform, with the modules of others
 		case err != nil || hidden || entry.IsDir():
+			// Terraform ignores hidden files, too. Without an error, the walk continues.
 			return err
 		}
+
 		path := filepath.Join(root, name)
 		folder := filepath.Dir(path)
 		if byFolder[folder] == nil {
 			byFolder[folder] = &module{folder: folder}
 		}
-		invalid = append(invalid, byFolder[folder].read(path))
+		invalid = append(invalid, byFolder[folder].read(path)) // errors.Join drops each nil.
 		return nil
 	})
 	err = errors.Join(append(invalid, err)...)
 	if err != nil {
 		return nil, err
 	}
+
+	// A folder with only other files, such as a chart, is no module.
 	maps.DeleteFunc(byFolder, func(_ string, m *module) bool {
 		return len(m.files)+len(m.json)+len(m.tests)+len(m.declarations) == 0
 	})
 	if len(byFolder) == 0 {
 		return nil, fmt.Errorf("%s contains no Terraform files: name the directory of a module, or one above it", root)
 	}
+
 	modules := slices.SortedFunc(maps.Values(byFolder), func(a, b *module) int {
 		return strings.Compare(a.folder, b.folder)
 	})
@@ -101,18 +108,22 @@ func (m *module) read(path string) error {
 	isJSON := has(".tf.json", ".tofu.json")
 	isTest := has(".tftest.hcl", ".tofutest.hcl", ".tftest.json", ".tofutest.json")
 	isCode := has(".tf", ".tofu")
+	// Tests can mock the provider, and terragrunt.hcl can generate its block. A lock file only records its version.
 	canDeclare := isTest || (has(".hcl") && !has(".lock.hcl"))
 	if !isJSON && !isCode && !canDeclare {
 		return nil
 	}
+
 	content, err := os.ReadFile(path)
 	if err != nil {
 		return err
 	}
+
 	if canDeclare && helmDeclaration.Match(content) {
 		at, _ := rawFile{path, string(content)}.find(string(helmDeclaration.Find(content)))
 		m.declarations = append(m.declarations, at)
 	}
+
 	switch {
 	case isJSON:
 		m.json = append(m.json, rawFile{path, string(content)})
@@ -130,6 +141,7 @@ func (m *module) read(path string) error {
 
 // linkCalls tells each module which blocks call it by a local path, and which modules it calls so.
 func linkCalls(modules []*module) {
+	// With absolute paths, a source such as ../repo/app matches, although it leaves the directory and enters it again.
 	absolute := func(path string) string {
 		if full, err := filepath.Abs(path); err == nil {
 			return full
@@ -140,26 +152,30 @@ func linkCalls(modules []*module) {
 	for _, m := range modules {
 		byFolder[absolute(m.folder)] = m
 	}
-	local := func(caller *module, source string) *module {
+
+	// calledModule returns nil for a source that is not in the directory, such as one in a registry or in Git.
+	calledModule := func(caller *module, source string) *module {
 		source = strings.ReplaceAll(source, `\`, "/")
 		if !strings.HasPrefix(source, "./") && !strings.HasPrefix(source, "../") {
 			return nil
 		}
 		return byFolder[absolute(filepath.Join(caller.folder, source))]
 	}
+
 	for _, m := range modules {
 		m.called = map[*hclsyntax.Block]*module{}
 		for _, call := range m.blocks("module") {
 			source, _ := constantText(argument(call.Body, "source"))
-			if called := local(m, source); called != nil {
+			if called := calledModule(m, source); called != nil {
 				called.callers = append(called.callers, call)
 				m.called[call.Block] = called
 			}
 		}
-		for _, u := range m.json {
-			for _, source := range sourceInJSON.FindAllStringSubmatch(u.text, -1) {
-				if called := local(m, source[1]); called != nil {
-					at, _ := u.find(source[0])
+
+		for _, raw := range m.json {
+			for _, source := range sourceInJSON.FindAllStringSubmatch(raw.text, -1) {
+				if called := calledModule(m, source[1]); called != nil {
+					at, _ := raw.find(source[0])
 					called.jsonCalls = append(called.jsonCalls, at)
 				}
 			}
@@ -182,24 +198,25 @@ func (m *module) blocks(kind string, labels ...string) []block {
 	return found
 }
 
-// deploys reports whether the module can have resources, of its own or in other modules.
-func (m *module) deploys() bool {
+// mayDeploy reports whether the module can have resources, of its own or in other modules.
+func (m *module) mayDeploy() bool {
 	return len(m.blocks("resource"))+len(m.blocks("module"))+len(m.json) > 0
 }
 
 // rawFileNotes names the files that mention releases or their provider, but are not rewritten.
 func (m *module) rawFileNotes() []Note {
 	r := report{subject: releaseType}
-	for _, u := range m.json {
-		if at, found := u.find(releaseType); found {
+	for _, raw := range m.json {
+		if at, found := raw.find(releaseType); found {
 			r.note(at, "JSON files are not converted. Change this one by hand.")
 		}
 	}
-	for _, u := range m.tests {
-		if at, found := u.find(releaseType); found {
+	for _, raw := range m.tests {
+		if at, found := raw.find(releaseType); found {
 			r.note(at, "Tests are not converted. If this release is now a component, change the test by hand.")
 		}
 	}
+
 	r.subject = "provider"
 	for _, at := range m.declarations {
 		r.note(at, "This file mocks, configures or requires the Helm provider, and is not converted. "+

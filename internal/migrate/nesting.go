@@ -1,6 +1,7 @@
 package migrate
 
-// A nesting lists the collections around an object, beginning with the outermost.
+// A nesting lists the collections around an object, beginning with the outermost. In { a = [helm_release.web] },
+// the release has two levels: the key "a", and an element of a list.
 type nesting []level
 
 // A level is a place in a list, or in a map or an object. An empty key stands for any key.
@@ -11,8 +12,8 @@ type level struct {
 
 var anyElement, anyKey = level{list: true}, level{}
 
-// in returns the nesting with a further collection around it.
-func (n nesting) in(outer level) nesting { return append(nesting{outer}, n...) }
+// within returns the nesting with a further collection around it.
+func (n nesting) within(outer level) nesting { return append(nesting{outer}, n...) }
 
 // instancesOf returns the collection in which Terraform holds the instances of a resource or a module call.
 func instancesOf(b block) nesting {
@@ -25,22 +26,26 @@ func instancesOf(b block) nesting {
 	return nil
 }
 
-// after returns the nesting in the value that some steps select, and the steps that lead into the object itself.
-// reached is false if the steps select something else.
-func (n nesting) after(steps path) (around nesting, inside path, reached bool) {
+// afterSteps applies steps such as .a[0].name to a value that has the object at this nesting. If they end at the object
+// or before it, around is the nesting in their result. If they lead into the object, inside has the remaining steps,
+// such as .name. reached is false if the steps select something else.
+func (n nesting) afterSteps(steps path) (around nesting, inside path, reached bool) {
 	for i, s := range steps {
 		switch {
 		case s.kind == splatStep:
 			// A splat keeps a list, and puts any other value into one.
-			around = around.in(anyElement)
+			around = around.within(anyElement)
 			if len(n) > 0 && n[0].list {
 				n = n[1:]
 			}
 		case len(n) == 0:
+			// All collections are passed, so this step selects an attribute of the object.
 			return nil, steps[i:], true
 		case s.name != "" && n[0].key != "" && s.name != n[0].key:
+			// Both keys are known, and they differ.
 			return nil, nil, false
 		default:
+			// The keys are equal, or one is an index or computed, so the step may select the object's collection.
 			n = n[1:]
 		}
 	}

@@ -18,22 +18,25 @@ type option struct {
 	off condition
 }
 
-// flag returns the option for a boolean. Callers also pass null for it, or a text from a map.
-func (c *conversion) flag(a *hclsyntax.Attribute) option {
+// boolOption returns the option for a boolean. Callers also pass null for it, or a text from a map.
+func (c *conversion) boolOption(a *hclsyntax.Attribute) option {
 	return option{a.Name, a.SrcRange, a.Expr, condition("!coalesce(" + c.file.code(a.Expr) + ", false)")}
 }
 
-// requireOff replaces an option by a precondition, because shared modules pass on many that no caller uses.
-// It keeps the release if the code shows that the precondition would fail. The advice is for the author of the
-// module, so the precondition, which its callers see, has only the cause.
-func (c *conversion) requireOff(o option, cause, advice string) {
+// requireOffAtPlan replaces an option by a precondition that it is off, because shared modules pass on many that no
+// caller uses. It refuses the release if the code shows that the precondition would fail. The advice is for the author
+// of the module, so the precondition, which its callers see, has only the cause.
+func (c *conversion) requireOffAtPlan(o option, cause, advice string) {
 	reason := cause + " " + advice
 	if len(o.value.Variables()) == 0 {
+		// The value does not come from a caller, and Terraform rejects a precondition that refers to nothing.
 		c.refuse(o.whole, "%s", reason)
 		return
 	}
+
+	// Estimate the value with the module's defaults, and then with the arguments of each call in the directory.
 	for _, s := range c.module.scopes(nil) {
-		if !s.refutes(o.off) {
+		if !s.showsFalse(o.off) {
 			continue
 		}
 		if s.caller == nil {
@@ -43,6 +46,7 @@ func (c *conversion) requireOff(o option, cause, advice string) {
 		}
 		return
 	}
+
 	c.remove(o.whole, spanOf(o.value.Range()))
 	message := fmt.Sprintf("%s This module no longer supports %s, so leave it unset.", cause, o.name)
 	precondition := fmt.Sprintf("precondition {\ncondition = %s\nerror_message = %q\n}", o.off, message)
@@ -55,16 +59,20 @@ func (c *conversion) addPreconditions(lifecycle *hclsyntax.Block) {
 	if len(c.preconditions) == 0 {
 		return
 	}
+
 	blockWith := func(own string) string {
 		content := strings.TrimSpace(own) + "\n\n" + strings.Join(c.preconditions, "\n\n")
 		return "lifecycle {\n" + strings.TrimSpace(content) + "\n}"
 	}
 	if lifecycle == nil {
 		end := c.CloseBraceRange.Start.Byte
-		c.edits = append(c.edits, edit{span{end, end}, "\n" + c.unit + indented(blockWith(""), c.unit) + "\n"})
+		c.edits = append(c.edits,
+			edit{span{end, end}, "\n" + c.indentUnit + indented(blockWith(""), c.indentUnit) + "\n"})
 		return
 	}
+
+	// Write the existing block again. Its content gets the edits so far, such as those of ignore_changes.
 	inside := span{lifecycle.OpenBraceRange.End.Byte, lifecycle.CloseBraceRange.Start.Byte}
 	own := c.file.text(inside, slices.Concat(c.edits, c.file.removals(c.removed))...)
-	c.put(spanOf(lifecycle.Range()), c.file.commentsIn(spanOf(lifecycle.Range()), inside)+blockWith(own))
+	c.replaceSpan(spanOf(lifecycle.Range()), c.file.commentsIn(spanOf(lifecycle.Range()), inside)+blockWith(own))
 }

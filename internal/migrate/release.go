@@ -28,9 +28,11 @@ type release struct {
 	wiring     wiring
 }
 
+// releases returns the helm_release resources of the module.
 func (m *module) releases(options Options) []*release {
 	var all []*release
 	for _, b := range m.blocks("resource", releaseType) {
+		// A resource has two labels, its type and its name. Terraform rejects any other block.
 		if len(b.Labels) == 2 {
 			name := b.Labels[1]
 			all = append(all, &release{
@@ -56,33 +58,42 @@ func (r *release) examine() {
 			return
 		}
 	}
+
+	// Convert the block only for the notes. The edits are discarded, and rewrite makes them again.
 	r.report = r.convert().report
+
 	for _, other := range r.module.blocks("resource", componentType, r.name) {
 		r.refuse(other.DefRange(), "component.%s already exists. Rename one of the two.", r.name)
 	}
-	for _, u := range r.module.json {
-		if at, found := u.find(r.subject); found {
+	for _, raw := range r.module.json {
+		if at, found := raw.find(r.subject); found {
 			r.refuse(at, "A JSON file refers to it, and such files are not converted.")
-		} else if at, found := u.find(strconv.Quote(releaseType)); found && strings.Contains(u.text, strconv.Quote(r.name)) {
+		} else if at, found := raw.find(strconv.Quote(releaseType)); found && strings.Contains(raw.text, strconv.Quote(r.name)) {
+			// JSON has the type and the name of a resource as separate keys.
 			r.refuse(at, "A JSON file may override it, and such files are not converted.")
 		}
 	}
+
 	r.refuseImports(r.module, r.subject, nil)
 	r.findProviders()
 	r.findReferences()
 }
 
-// refuseImports looks for import blocks in a module and its callers. The release may not be in the state yet.
+// refuseImports refuses the release if an import block in a module or its callers names it. Such a release may not
+// be in the state yet, so a moved block would move nothing. address is that of the release as seen from m.
 func (r *release) refuseImports(m *module, address string, seen []*module) {
 	if slices.Contains(seen, m) {
-		return
+		return // Invalid modules can call each other in a circle.
 	}
+
+	// Terraform also accepts the spelling resource.helm_release.web.
 	prefixed := strings.TrimSuffix(address, r.subject) + resourcePrefix + "." + r.subject
 	for _, b := range m.blocks("import") {
 		if to := pathOf(argument(b.Body, "to")).names(); to == address || to == prefixed {
 			r.refuse(b.DefRange(), "An import block names it. Apply that block, and remove it.")
 		}
 	}
+
 	for _, call := range m.callers {
 		r.refuseImports(call.module, "module."+call.label()+"."+address, append(seen, m))
 	}
@@ -94,82 +105,92 @@ func (r *release) rewrite() {
 	whole := spanOf(r.Range())
 	text := r.file.text(whole, append(c.edits, r.file.removals(c.removed)...)...)
 	r.file.replace(whole, formatLike(r.file.source[whole.from:whole.to], text))
-	moved := indented(fmt.Sprintf("from = %s\nto = component.%s", r.subject, r.name), c.unit)
-	r.file.insertAfter(whole.to, "moved {\n"+c.unit+moved+"\n}")
+
+	moved := indented(fmt.Sprintf("from = %s\nto = component.%s", r.subject, r.name), c.indentUnit)
+	r.file.insertAfter(whole.to, "moved {\n"+c.indentUnit+moved+"\n}")
 }
 
 // A conversion collects the edits inside the block of a release.
 type conversion struct {
 	block
 	report
-	options Options
-	unit    string // one level of indentation
-	edits   []edit
-	removed []span
-	// preconditions are the blocks that take the place of options.
+	options    Options
+	indentUnit string // one level of indentation
+	edits      []edit
+	removed    []span
+	// preconditions are the blocks that take the place of options which a component does not support.
 	preconditions []string
 }
 
+// convert returns the edits that turn the block into a component, and the notes about it. It does not edit the file.
 func (r *release) convert() *conversion {
 	c := &conversion{block: r.block, report: report{subject: r.subject}, options: r.options}
-	c.unit = cmp.Or(r.file.indentation(r.Body.Attributes["name"].SrcRange.Start.Byte), "  ")
+	c.indentUnit = cmp.Or(r.file.indentation(r.Body.Attributes["name"].SrcRange.Start.Byte), "  ")
 	c.edits = append(c.edits, edit{spanOf(r.LabelRanges[0]), strconv.Quote(componentType)})
-	for _, a := range inOrder(r.Body) {
+
+	for _, a := range argumentsInOrder(r.Body) {
 		if rule, known := arguments[a.Name]; known {
 			rule(c, a)
 		} else {
 			c.refuse(a.NameRange, "%s is not an argument of the Helm provider 2.17 or 3.1.", a.Name)
 		}
 	}
+
 	var lifecycle *hclsyntax.Block
 	for _, b := range r.Body.Blocks {
-		switch kind := kindOf(b); kind {
+		switch kind := blockTypeOf(b); kind {
 		case "set", "set_list", "set_sensitive", "provisioner", "connection":
+			// The set blocks are converted at the end. The other two are Terraform's own, and need no change.
 		case "lifecycle":
 			lifecycle = b
 		case "postrender":
-			c.postrenderBlock(b)
+			c.convertPostrenderBlock(b)
 		default:
 			c.refuse(b.DefRange(), "%s is not a block of the Helm provider 2.17 or 3.1.", kind)
 		}
 	}
+
+	// ignore_changes comes first, because addPreconditions copies the edited lifecycle block.
 	if lifecycle != nil {
-		c.ignoreChanges(lifecycle)
+		c.convertIgnoreChanges(lifecycle)
 	}
 	c.addPreconditions(lifecycle)
+
 	c.addNamespace()
 	c.nestChart()
 	for _, kind := range []string{"set", "set_list", "set_sensitive"} {
-		c.listOfBlocks(kind)
+		c.convertBlocksToList(kind)
 	}
 	return c
 }
 
-// put replaces a span by the content of a block.
-func (c *conversion) put(s span, content string) {
-	c.edits = append(c.edits, edit{s, indented(content, c.unit)})
+// replaceSpan replaces a span by the content of a block.
+func (c *conversion) replaceSpan(s span, content string) {
+	c.edits = append(c.edits, edit{s, indented(content, c.indentUnit)})
 }
 
-// become replaces an argument by another one. It keeps the comments that the new code has not copied.
-func (c *conversion) become(a *hclsyntax.Attribute, name, code string) {
+// replaceArgument replaces an argument by another one. It keeps the comments that the new code has not copied.
+func (c *conversion) replaceArgument(a *hclsyntax.Attribute, name, code string) {
+	// If the new code contains the former expression, it also has the comments inside that.
 	var copied []span
 	if strings.Contains(code, c.file.text(spanOf(a.Expr.Range()))) {
 		copied = append(copied, spanOf(a.Expr.Range()))
 	}
-	c.put(spanOf(a.SrcRange), c.file.commentsIn(spanOf(a.SrcRange), copied...)+name+" = "+code)
+	c.replaceSpan(spanOf(a.SrcRange), c.file.commentsIn(spanOf(a.SrcRange), copied...)+name+" = "+code)
 }
 
 // remove removes an argument or a block, but keeps the comments that other code has not copied.
 func (c *conversion) remove(part hcl.Range, copied ...span) {
 	s := span{part.Start.Byte, c.file.trailingEnd(part.End.Byte)}
 	if comments := c.file.commentsIn(s, copied...); comments != "" {
-		c.put(s, comments)
+		c.replaceSpan(s, comments)
 	} else {
 		c.removed = append(c.removed, s)
 	}
 }
 
-// drop removes an argument, and reports if the release loses a dependency with it.
+// drop removes an argument. If that refers to a resource, a data source or a module, Terraform no longer waits for
+// it, so the user gets a note.
 func (c *conversion) drop(a *hclsyntax.Attribute) {
 	c.remove(a.SrcRange)
 	for _, used := range a.Expr.Variables() {
@@ -181,8 +202,8 @@ func (c *conversion) drop(a *hclsyntax.Attribute) {
 	}
 }
 
-// gather replaces the first of some spans by content that contains them all, and removes the others.
-func (c *conversion) gather(spans []span, content string) {
-	c.put(spans[0], content)
+// replaceAllByOne replaces the first of some spans by content that contains them all, and removes the others.
+func (c *conversion) replaceAllByOne(spans []span, content string) {
+	c.replaceSpan(spans[0], content)
 	c.removed = append(c.removed, spans[1:]...)
 }

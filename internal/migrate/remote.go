@@ -29,15 +29,18 @@ func (m *module) remoteNotes() (notes []Note, count int) {
 		err = json.Unmarshal(content, &installed)
 	}
 	r := report{subject: "module"}
+	// The list does not exist before terraform init, or in a module that is only called.
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		r.note(hcl.Range{Filename: list, Start: hcl.InitialPos},
 			"This file cannot be read, so remote modules may have further releases: %v. Delete it, and run terraform init.", err)
 	}
+
 	for _, entry := range installed.Modules {
 		call, found := m.remoteCall(strings.Split(entry.Key, "."))
 		if !found {
-			continue
+			continue // The module is in the directory, or is no longer called.
 		}
+
 		folder := filepath.FromSlash(entry.Dir)
 		if !filepath.IsAbs(folder) {
 			folder = filepath.Join(m.folder, folder)
@@ -56,27 +59,29 @@ func (m *module) remoteNotes() (notes []Note, count int) {
 	return r.notes, count
 }
 
-// remoteCall returns the first of a chain of calls that leaves the directory. Terraform's list can be out of
-// date, so the code decides.
+// remoteCall returns the first of a chain of calls that leaves the directory, and whether there is one. names are
+// those of the module blocks, from the outermost one. Terraform's list can be out of date, so the code decides.
 func (m *module) remoteCall(names []string) (block, bool) {
 	for _, name := range names {
 		calls := m.blocks("module", name)
 		if len(calls) == 0 {
-			break
+			break // The call was removed after terraform init.
 		}
 		m = m.called[calls[0].Block]
-		if m == nil {
+		if m == nil { // The source of this call is not in the directory.
 			return calls[0], true
 		}
 	}
 	return block{}, false
 }
 
+// hasRelease reports whether the module in a folder has a helm_release. It skips subfolders, such as examples.
 func hasRelease(folder string) (bool, error) {
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return false, err
 	}
+
 	m := &module{folder: folder}
 	for _, entry := range entries {
 		if entry.IsDir() || strings.HasPrefix(entry.Name(), ".") {
@@ -86,8 +91,9 @@ func hasRelease(folder string) (bool, error) {
 			return false, err
 		}
 	}
-	inJSON := slices.ContainsFunc(m.json, func(u rawFile) bool {
-		return strings.Contains(u.text, strconv.Quote(releaseType))
+
+	inJSON := slices.ContainsFunc(m.json, func(raw rawFile) bool {
+		return strings.Contains(raw.text, strconv.Quote(releaseType))
 	})
 	return inJSON || len(m.blocks("resource", releaseType)) > 0, nil
 }

@@ -18,12 +18,14 @@ func (m *module) requirements() (terraform block, required *hclsyntax.Block) {
 		if name == "override" || strings.HasSuffix(name, "_override") {
 			continue
 		}
+
 		for _, nested := range b.Body.Blocks {
 			if nested.Type == "required_providers" {
 				return b, nested
 			}
 		}
 		if terraform.Block == nil {
+			// If no block has requirements, they are added to the first one.
 			terraform = b
 		}
 	}
@@ -32,18 +34,21 @@ func (m *module) requirements() (terraform block, required *hclsyntax.Block) {
 
 // checkRequirements refuses the release if a module cannot require this provider.
 func (r *release) checkRequirements(m *module) {
-	for _, u := range m.json {
+	for _, raw := range m.json {
 		for _, word := range []string{`"required_providers"`, `"helm"`} {
-			if at, found := u.find(word); found {
+			if at, found := raw.find(word); found {
 				r.refuse(at, "A JSON file declares providers, and such files are not converted.")
 				break
 			}
 		}
 	}
+
 	terraform, required := m.requirements()
 	if required == nil || required.Body.Attributes[componentType] == nil {
 		return
 	}
+
+	// The module already requires a provider with the local name "component", which must be this one.
 	entry := required.Body.Attributes[componentType]
 	source, _ := constantText(terraform.file.fieldsOf(entry.Expr).items["source"])
 	if !strings.HasSuffix(source, providerSource) {
@@ -51,19 +56,24 @@ func (r *release) checkRequirements(m *module) {
 	}
 }
 
-// require adds this provider to the requirements of the module of a block, with the aliases that callers pass.
-func require(user block, aliases []string) {
+// addRequirement adds this provider to required_providers in the module of a block, with the aliases that callers pass.
+// It overwrites the slice of aliases.
+func addRequirement(user block, aliases []string) {
 	for i, alias := range aliases {
 		aliases[i] = providerName(componentType, alias)
 	}
+
 	terraform, required := user.module.requirements()
 	entry := "component = {\nsource = \"" + providerSource + "\"\n"
 	if len(aliases) > 0 {
 		entry += "configuration_aliases = [" + strings.Join(aliases, ", ") + "]\n"
 	}
 	entry += "}"
+
+	// Add the outermost part that is missing.
 	switch {
 	case terraform.Block == nil:
+		// The new block stands at the top of the file, above the comments of the first block.
 		f := user.file
 		at := f.leadingStart(f.body.Blocks[0].Range().Start.Byte)
 		f.insert(at, format("terraform {\nrequired_providers {\n"+entry+"\n}\n}\n\n"))
@@ -83,15 +93,18 @@ func (f *file) appendTo(b *hclsyntax.Block, depth int, content string) {
 	outer := f.indentation(b.TypeRange.Start.Byte)
 	unit := "  "
 	if depth > 0 && outer != "" {
-		unit = outer
+		unit = outer // The block is nested once, so its own indentation shows the file's style.
 	}
 	text := outer + unit + strings.ReplaceAll(indented(content, unit), "\n", "\n"+outer) + "\n"
+
 	start := f.lineStart(closing)
 	if start > open && isBlank(f.source[start:closing]) {
+		// The closing brace has its own line.
 		f.insert(start, text)
 		return
 	}
-	// A block in one line can contain only one argument.
+
+	// A block in one line can contain only one argument, so spread it over several lines.
 	if inside := strings.TrimSpace(f.source[open:closing]); inside != "" {
 		text = outer + unit + inside + "\n" + text
 	}
@@ -104,15 +117,18 @@ func (f *file) addAliases(entry hclsyntax.Expression, aliases []string) {
 	list, exists := items["configuration_aliases"].(*hclsyntax.TupleConsExpr)
 	if exists {
 		aliases = slices.DeleteFunc(aliases, func(alias string) bool {
-			return slices.ContainsFunc(list.Exprs, func(e hclsyntax.Expression) bool { return dotted(e) == alias })
+			return slices.ContainsFunc(list.Exprs, func(e hclsyntax.Expression) bool { return dottedName(e) == alias })
 		})
 	}
+
 	text := strings.Join(aliases, ", ")
 	switch {
 	case len(aliases) == 0:
+		// None is missing.
 	case exists:
 		f.insert(list.OpenRange.End.Byte, text+", ")
 	default:
+		// checkRequirements has made sure that the entry has a source.
 		f.insert(items["source"].Range().End.Byte, ", configuration_aliases = ["+text+"]")
 	}
 }

@@ -52,10 +52,12 @@ const (
 // matched by the fields that identify them, else by their index.
 func Compare(before, after any, depth Depth) []Change { return depth.compare(nil, before, after) }
 
+// compare returns the changes between two values at a path. It descends into maps and lists as far as it can.
 func (d Depth) compare(at Path, before, after any) []Change {
 	if reflect.DeepEqual(before, after) {
 		return nil
 	}
+
 	was, is := d.children(before, after)
 	steps := slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(is))
 	slices.SortFunc(steps, func(a, b Step) int { return strings.Compare(a.name, b.name) })
@@ -63,26 +65,38 @@ func (d Depth) compare(at Path, before, after any) []Change {
 	for _, step := range slices.Compact(steps) {
 		changes = append(changes, d.compare(append(slices.Clip(at), step), was[step], is[step])...)
 	}
+
+	// Maps differ only in their fields. But lists with equal items can still differ in their order.
 	areMaps := len(steps) > 0 && !steps[0].item
 	if len(changes) > 0 || areMaps {
 		return changes
 	}
+
 	change, differs := Between(before, after)
 	if !differs {
 		return nil
 	}
 	change.Path = at
-	change.Reordered = len(steps) > 0
+	change.Reordered = len(steps) > 0 // The items were compared one by one, and none has changed.
 	return []Change{change}
 }
 
-// Between compares two values as a whole. The change has no path.
+// Between compares two values as a whole, and hides their secrets in the change. The change has no path.
 func Between(before, after any) (change Change, differs bool) {
+	// An absent value and [Null] have the same JSON, but differ.
 	samePresence := (before == nil) == (after == nil)
 	if samePresence && JSON(Reveal(before)) == JSON(Reveal(after)) {
 		return Change{}, false
 	}
-	change = Change{Before: opposite(before, after), After: opposite(after, before), from: before, to: after}
+
+	// If a value is secret on one side, its old or new form on the other side is hidden, too. Then passwords inside
+	// texts are masked. Finally, a text that is hidden only because of a guessed secret shows its other lines again.
+	change = Change{
+		Before: hideCounterparts(before, after),
+		After:  hideCounterparts(after, before),
+		from:   before,
+		to:     after,
+	}
 	return change.withoutPasswords().withHarmlessLines(before, after), true
 }
 
@@ -92,6 +106,7 @@ func (d Depth) children(before, after any) (from, to map[Step]any) {
 	if was, is, ok := both[map[string]any](before, after, d >= IntoMaps); ok {
 		return d.fields(was), d.fields(is)
 	}
+
 	was, is, ok := both[[]any](before, after, d >= IntoLists)
 	if !ok {
 		return nil, nil
@@ -99,6 +114,9 @@ func (d Depth) children(before, after any) (from, to map[Step]any) {
 	if key := identifyingKey(was, is); key != "" {
 		return itemsBy(key, was), itemsBy(key, is)
 	}
+
+	// Without names, items are matched by index. That needs lists of the same length that contain only maps.
+	// Any other list, such as a container's args, is compared as a whole.
 	from = itemsByIndex(was)
 	to = itemsByIndex(is)
 	if len(was) == len(is) && len(from) == len(was) && len(to) == len(is) {
@@ -107,7 +125,7 @@ func (d Depth) children(before, after any) (from, to map[Step]any) {
 	return nil, nil
 }
 
-// both returns two values of the same type. If optional is set, one of them can be absent.
+// both returns two values as a T, and whether both are one. If optional is set, one of them can be absent instead.
 func both[T any](before, after any, optional bool) (from, to T, ok bool) {
 	from, was := before.(T)
 	to, is := after.(T)
@@ -115,6 +133,7 @@ func both[T any](before, after any, optional bool) (from, to T, ok bool) {
 	return from, to, (was && is) || (optional && oneIsAbsent)
 }
 
+// fields returns the fields of a map by their steps. Only at the depth [Whole] does a null count as a value.
 func (d Depth) fields(all map[string]any) map[Step]any {
 	steps := make(map[Step]any, len(all))
 	for name, value := range all {
@@ -132,6 +151,7 @@ var itemKeys = []string{"name", "containerPort", "port", "mountPath", "devicePat
 // identifyingKey returns the field that identifies each item of two lists; empty if there is none.
 func identifyingKey(was, is []any) string {
 	for _, key := range itemKeys {
+		// There are fewer entries than items if one lacks the field, or if two have the same value.
 		if len(itemsBy(key, was)) == len(was) && len(itemsBy(key, is)) == len(is) {
 			return key
 		}
@@ -139,7 +159,7 @@ func identifyingKey(was, is []any) string {
 	return ""
 }
 
-// itemsBy returns the items that a field identifies.
+// itemsBy returns the items of a list by the value of their field key. It omits those without a usable value.
 func itemsBy(key string, list []any) map[Step]any {
 	items := map[Step]any{}
 	for _, item := range list {

@@ -6,7 +6,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// ElisionMarker is a part of each elision: the size and digest that the attribute "objects" has instead of a large value.
+// ElisionMarker is a part of each elision: the size and digest that the attribute "objects" has instead of
+// a large value.
 const ElisionMarker = " KiB, sha256:"
 
 // IsElided reports whether a text stands for a large value.
@@ -14,7 +15,8 @@ func IsElided(text string) bool {
 	return strings.HasPrefix(text, "(") && strings.Contains(text, ElisionMarker)
 }
 
-// Elisions returns the stand-ins for large values that only one side of a change has.
+// Elisions returns the stand-ins for large values that only one side of a change has. One that both sides have
+// stands for a value that has not changed.
 func (c Change) Elisions() map[string]bool {
 	elisions := map[string]bool{}
 	for _, sides := range [][2]any{{c.Before, c.After}, {c.After, c.Before}} {

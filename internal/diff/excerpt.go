@@ -22,9 +22,12 @@ var word = regexp.MustCompile(`[^ ,;&]*[ ,;&]|[^ ,;&]+`)
 // that differs instead, and "…" stands for the rest.
 func Excerpts(from, to string) []Line {
 	bothShort := len(from) <= longLine && len(to) <= longLine
-	if bothShort || from == to {
+	if bothShort || from == to { // Equal lines have no part that differs.
 		return []Line{{"-", from}, {"+", to}}
 	}
+
+	// Compare the words. Each group has neighbouring changes, and some unchanged words around them.
+	// In a group, I1 and I2 are a range of the old words, and J1 and J2 of the new ones.
 	was := word.FindAllString(from, -1)
 	is := word.FindAllString(to, -1)
 	var lines []Line
@@ -33,9 +36,13 @@ func Excerpts(from, to string) []Line {
 		last := group[len(group)-1]
 		a := []rune(strings.Join(was[first.I1:last.I2], ""))
 		b := []rune(strings.Join(is[first.J1:last.J2], ""))
+
+		// A word can be long itself, such as base64. So also cut the unchanged characters at both ends.
 		head, tail := commonEnds(a, b)
 		head = max(head-contextRunes, 0)
 		tail = max(tail-contextRunes, 0)
+
+		// Mark each end at which words or characters are left out.
 		var before, after string
 		if first.I1 > 0 || head > 0 {
 			before = "…"

@@ -21,8 +21,9 @@ func (c Change) HidesLines() bool {
 
 func hasLines(text string) bool { return strings.Contains(strings.TrimSpace(text), "\n") }
 
-// withHarmlessLines uncovers the lines without a secret in a text that only a guess has hidden. before and after are
-// the covered values from which the change was made.
+// withHarmlessLines uncovers the lines without a secret in a text that only a guess has hidden. A guessed secret is
+// one that the user has not declared, such as a value under the key "password". before and after are the values from
+// which the change was made, with their secrets covered by [Privacy.Cover].
 func (c Change) withHarmlessLines(before, after any) Change {
 	// If several secret items of a list differ, they may have shifted, and nothing says which belong together.
 	pointers := differingSecrets(before, after)
@@ -30,7 +31,8 @@ func (c Change) withHarmlessLines(before, after any) Change {
 		return c
 	}
 	at := pointers[0]
-	// A line that is hidden can have the key of a password in the next one. So passwords are masked first.
+
+	// Mask passwords before lines are hidden: a hidden line can have the key of a password in the next line.
 	plain := Change{Before: Reveal(before), After: Reveal(after)}.withoutPasswords()
 	was, wasText := guessedTextAt(before, plain.Before, at)
 	is, isText := guessedTextAt(after, plain.After, at)
@@ -38,8 +40,11 @@ func (c Change) withHarmlessLines(before, after any) Change {
 		return c
 	}
 	if was.mayReplaceSecretOf(is) || is.mayReplaceSecretOf(was) {
+		// For example, "pw=KNOWN" becomes "pw=other". The new line has no known secret, but would show the new one.
 		return c
 	}
+
+	// With numbers in the placeholders, a secret line that has changed still differs.
 	numbers := numbersOf(was.secretLines(), is.secretLines())
 	c.Before = withText(c.Before, at, was.print(numbers))
 	c.After = withText(c.After, at, is.print(numbers))
@@ -62,6 +67,7 @@ func differingSecrets(before, after any) (pointers []string) {
 	return slices.Compact(pointers)
 }
 
+// withText returns a copy of a value with a text at a pointer. An absent value stays absent.
 func withText(value any, pointer, text string) any {
 	return jsonvalue.MapAt(value, func(at jsonvalue.Path, leaf any) any {
 		if leaf != nil && at.Pointer() == pointer {
@@ -74,25 +80,30 @@ func withText(value any, pointer, text string) any {
 // guessedText is one side of a changed text with guessed secrets.
 type guessedText []guessedLine
 
+// guessedLine is one line in three forms. text is the original, with its secrets.
 type guessedLine struct {
 	text string
-	// withoutGuesses is never printed: a gap in the place of an ordinary word would give that word away.
-	withoutGuesses   string
+	// withoutGuesses has a placeholder for each guessed secret. It is never printed: a gap in the place of an
+	// ordinary word would give that word away.
+	withoutGuesses string
+	// withoutPasswords is what is printed if the line has no guessed secret.
 	withoutPasswords string
 }
 
 func (l guessedLine) isSecret() bool { return l.text != l.withoutGuesses }
 
-// around returns the parts of a line before, between and after its secrets.
-func (l guessedLine) around() []string {
+// partsAroundSecrets returns the parts of a line before, between and after its secrets.
+func (l guessedLine) partsAroundSecrets() []string {
 	return strings.Split(strings.TrimSpace(l.withoutGuesses), redact.Redacted)
 }
 
-// guessedTextAt returns the lines of a text in a covered value. ok is false if the text has to stay hidden.
+// guessedTextAt returns the lines of the text at a pointer in a covered value. withoutPasswords is the same value,
+// uncovered and with masked passwords. ok is false if the text has to stay hidden.
 func guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedText, ok bool) {
 	if covered == nil {
-		return nil, true
+		return nil, true // The field is added or removed, so this side has no lines.
 	}
+
 	leaf, _ := jsonvalue.ValueAt(covered, pointer)
 	text, _ := Reveal(leaf).(string)
 	withoutGuesses := text
@@ -100,15 +111,20 @@ func guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedTe
 		withoutGuesses = s.withoutGuesses
 	}
 	printable, _ := jsonvalue.ValueAt(withoutPasswords, pointer)
+
 	lines := strings.Split(text, "\n")
 	masked := strings.Split(withoutGuesses, "\n")
 	shown := strings.Split(fmt.Sprint(printable), "\n")
+	// withoutGuesses is empty for a declared secret, and a text of one line has nothing else to show. If the numbers of
+	// lines differ, a secret spans several.
 	if !hasLines(withoutGuesses) || len(masked) != len(lines) || len(shown) != len(lines) {
 		return nil, false
 	}
+
 	for i := range lines {
 		if strings.TrimSpace(masked[i]) == redact.Redacted {
-			return nil, false // It can be one line of a block, such as a key.
+			// A secret that fills its line can be one line of a block, such as a private key.
+			return nil, false
 		}
 		all = append(all, guessedLine{lines[i], masked[i], shown[i]})
 	}
@@ -118,33 +134,38 @@ func guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedTe
 // mayReplaceSecretOf reports whether a line that only this side has can hold an unknown value for a secret of the other
 // side. That is so if the line looks like that of the secret, or if the secret has no counterpart here.
 func (t guessedText) mayReplaceSecretOf(other guessedText) bool {
+	// A setting recognises a secret line on both sides: by the text before its first secret, such as "password=",
+	// and by the number of its secrets.
 	type setting struct {
 		key     string
 		secrets int
 	}
-	counterparts := map[setting]int{}
-	shared := map[string]bool{}
+	counterparts := map[setting]int{} // how many secret lines of this side have each setting
+	otherLines := map[string]bool{}
 	for _, line := range other {
-		shared[line.text] = true
+		otherLines[line.text] = true
 	}
-	var own []string
+
+	var newLines []string // the lines that would be printed, and that the other side lacks
 	for _, line := range t {
-		if parts := line.around(); line.isSecret() {
+		if parts := line.partsAroundSecrets(); line.isSecret() {
 			counterparts[setting{parts[0], len(parts) - 1}]++
-		} else if !shared[line.text] {
-			own = append(own, strings.TrimSpace(line.text))
+		} else if !otherLines[line.text] {
+			newLines = append(newLines, strings.TrimSpace(line.text))
 		}
 	}
-	return len(own) > 0 && slices.ContainsFunc(other, func(line guessedLine) bool {
+
+	return len(newLines) > 0 && slices.ContainsFunc(other, func(line guessedLine) bool {
 		if !line.isSecret() {
 			return false
 		}
-		parts := line.around()
+
+		parts := line.partsAroundSecrets()
 		its := setting{parts[0], len(parts) - 1}
 		end := parts[len(parts)-1]
-		counterparts[its]--
+		counterparts[its]-- // Each line of this side is the counterpart of at most one.
 		looksAlike := func(text string) bool { return strings.HasPrefix(text, its.key) && strings.HasSuffix(text, end) }
-		return counterparts[its] < 0 || slices.ContainsFunc(own, looksAlike)
+		return counterparts[its] < 0 || slices.ContainsFunc(newLines, looksAlike)
 	})
 }
 

@@ -12,7 +12,8 @@ import (
 // a comparison grows faster than the square of that number.
 const mostCompared = 5000
 
-// WithElidedTexts returns the change with the texts behind its [Change.Elisions], which are masked like short ones.
+// WithElidedTexts returns the change with the large texts for which its [Change.Elisions] stand. texts has them by
+// their stand-ins. They are masked like short ones.
 func (c Change) WithElidedTexts(texts map[string]string) Change {
 	elisions := c.Elisions()
 	expand := func(leaf any) any {
@@ -21,6 +22,7 @@ func (c Change) WithElidedTexts(texts map[string]string) Change {
 		}
 		return leaf
 	}
+
 	expanded, _ := Between(jsonvalue.Map(c.from, expand), jsonvalue.Map(c.to, expand))
 	expanded.Path = c.Path
 	return expanded
@@ -28,6 +30,7 @@ func (c Change) WithElidedTexts(texts map[string]string) Change {
 
 // BoundedLines is [Change.Lines] for texts of any length. ok is false if they are too long to compare.
 func (c Change) BoundedLines(before, after []string) (lines []Line, ok bool) {
+	// Only the lines from the first difference to the last count for the limit.
 	head, tail := commonEnds(before, after)
 	for _, side := range [][]string{before, after} {
 		changed := side[head : len(side)-tail]
@@ -35,11 +38,14 @@ func (c Change) BoundedLines(before, after []string) (lines []Line, ok bool) {
 			return nil, false
 		}
 	}
+
+	// Some of the equal lines are needed as context.
 	head = max(head-contextLines, 0)
 	tail = max(tail-contextLines, 0)
 	return c.Lines(before[head:len(before)-tail], after[head:len(after)-tail]), true
 }
 
+// hasTooManyWords reports whether a line exceeds mostCompared. Its length rules out most lines without a search.
 func hasTooManyWords(line string) bool {
 	return len(line) > mostCompared && len(word.FindAllStringIndex(line, mostCompared+1)) > mostCompared
 }
@@ -57,6 +63,8 @@ func Abridge(lines []Line) (shown []Line, omitted int) {
 	for _, line := range lines {
 		count[line.Sign]++
 	}
+
+	// Each sign gets half of the limit, and what the other one does not use.
 	room := map[string]int{
 		"-": max(shownChanges/2, shownChanges-count["+"]),
 		"+": max(shownChanges/2, shownChanges-count["-"]),
@@ -64,6 +72,7 @@ func Abridge(lines []Line) (shown []Line, omitted int) {
 	for _, line := range lines {
 		switch {
 		case line.Sign == " " && omitted > 0:
+			// A group of changes was cut, and context follows it. Later groups are left out, too.
 			clear(room)
 		case line.Sign == " ":
 			shown = append(shown, line)
@@ -74,12 +83,15 @@ func Abridge(lines []Line) (shown []Line, omitted int) {
 			shown = append(shown, Line{line.Sign, beginningOf(line.Text)})
 		}
 	}
+
+	// An abridged diff does not end with the context of changes that it leaves out.
 	for omitted > 0 && shown[len(shown)-1].Sign == " " {
 		shown = shown[:len(shown)-1]
 	}
 	return shown, omitted
 }
 
+// beginningOf cuts a long line, without splitting a character, and says how much is left out.
 func beginningOf(line string) string {
 	if len(line) <= shownBytes {
 		return line

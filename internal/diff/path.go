@@ -9,6 +9,7 @@ type Path []Step
 
 // Step leads to a field of a map, or to an item of a list.
 type Step struct {
+	// item means that the step leads to an item of a list.
 	item bool
 	// key is the field that identifies an item; empty if the index does.
 	key string
@@ -23,9 +24,11 @@ func (p Path) String() string {
 
 // WithKeys returns a path as the API server prints it, such as .containers[name="web"].image.
 func (p Path) WithKeys() string {
+	// An item without a key has only its index, as in [0].
 	return p.format(func(s Step) string { return strings.TrimPrefix(s.key+"="+s.name, "=") })
 }
 
+// format returns the path as a text. item returns what stands in the brackets for an item of a list.
 func (p Path) format(item func(Step) string) string {
 	var b strings.Builder
 	for _, step := range p {

@@ -14,7 +14,8 @@ var InheritableFields = []string{"/spec/volumeClaimTemplates", "/spec/podManagem
 // StatefulSet's Service and PVC templates. A workload with another identity cannot adopt these pods.
 type PodIdentity map[string]string
 
-// PodIdentityOf returns the identity of a workload. Empty lists and maps do not count, because the API server drops them.
+// PodIdentityOf returns the identity of a workload. Empty lists and maps do not count, because the API
+// server drops them.
 func PodIdentityOf(workload any) PodIdentity {
 	spec := jsonvalue.At(workload, "spec")
 	identity := PodIdentity{}
@@ -22,7 +23,9 @@ func PodIdentityOf(workload any) PodIdentity {
 		identity["selector"+at.Pointer()] = text
 	}
 	identity["service"], _ = jsonvalue.At(spec, "serviceName").(string)
+
 	templates := jsonvalue.At(spec, "volumeClaimTemplates")
+	// A plan can have a mask, which is a text, in the place of the whole list or of one template.
 	if mask, isMask := templates.(string); isMask {
 		identity["claims"] = mask
 	}
@@ -39,7 +42,8 @@ func PodIdentityOf(workload any) PodIdentity {
 // Equal reports whether two workloads can have the same pods.
 func (p PodIdentity) Equal(other PodIdentity) bool { return maps.Equal(p, other) }
 
-// HasMask reports whether a plan hides a part of the identity. Unlike a mask, no label or name begins with a parenthesis.
+// HasMask reports whether a plan hides a part of the identity. Unlike a mask, no label or name begins
+// with a parenthesis.
 func (p PodIdentity) HasMask() bool {
 	for _, text := range p {
 		if strings.HasPrefix(text, "(") {

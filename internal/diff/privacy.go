@@ -30,7 +30,9 @@ func (p Privacy) Cover(object any) any {
 			patterns[i] = append(patterns[i], unescape.Replace(token))
 		}
 	}
+
 	return jsonvalue.MapAt(object, func(at jsonvalue.Path, leaf any) any {
+		// A pattern also matches all values below the field that it names.
 		matches := func(pattern []string) bool {
 			return len(pattern) <= len(at) &&
 				slices.EqualFunc(pattern, at[:len(pattern)], func(want, token string) bool {
@@ -44,10 +46,13 @@ func (p Privacy) Cover(object any) any {
 	})
 }
 
+// coverGuesses covers a value that contains a guessed secret. It also keeps the masked text, so that a change can
+// show the other lines. A null and a value that is already hidden have nothing to cover.
 func (p Privacy) coverGuesses(leaf any) any {
 	if p.WithoutGuesses == nil || leaf == nil || IsHidden(leaf) {
 		return leaf
 	}
+
 	text := fmt.Sprint(leaf)
 	if masked := p.WithoutGuesses(text); masked != text {
 		return secret{value: leaf, withoutGuesses: masked}
@@ -69,6 +74,7 @@ func (secret) String() string { return "(sensitive)" }
 // MarshalText implements [encoding.TextMarshaler].
 func (s secret) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
+// hide covers a value, unless it is absent, null or already hidden.
 func hide(leaf any) any {
 	if leaf == nil || leaf == (Null{}) || IsHidden(leaf) {
 		return leaf
@@ -94,12 +100,11 @@ func Reveal(value any) any {
 	})
 }
 
-// opposite returns one side of a change, without what can be a secret of the other side. If each of
-// these secrets faces a secret, nothing more is hidden. Otherwise the counterpart can be anywhere,
-// because items shift in lists. Then only the values that the other side shows stay visible.
-func opposite(value, other any) any {
-	unmatched := map[string]bool{}
-	shown := map[string]bool{}
+// hideCounterparts returns one side of a change, without what can be a secret of the other side. For example, if a
+// plain password becomes a sensitive one, the old value must not be printed.
+func hideCounterparts(value, other any) any {
+	unmatched := map[string]bool{} // the pointers at which only the other side has a secret
+	shown := map[string]bool{}     // the values that the other side prints anyway
 	for at, leaf := range jsonvalue.Leaves(other) {
 		if IsHidden(leaf) {
 			unmatched[at.Pointer()] = true
@@ -112,6 +117,9 @@ func opposite(value, other any) any {
 			delete(unmatched, at.Pointer())
 		}
 	}
+
+	// If each secret of the other side faces a secret, nothing more is hidden. Otherwise the counterpart can be
+	// anywhere, because items shift in lists. Then only the values that the other side shows stay visible.
 	return jsonvalue.Map(value, func(leaf any) any {
 		if len(unmatched) == 0 || shown[JSON(leaf)] {
 			return leaf

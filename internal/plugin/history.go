@@ -25,21 +25,26 @@ type revision struct {
 	Cause          string    `json:"cause,omitempty"`
 }
 
-func (p *Plugin) load(ctx context.Context, name string) (*record.Record, error) {
+// loadRecord reads the record of a component, which is the Secret that describes its applies. It fails if
+// there is none.
+func (p *Plugin) loadRecord(ctx context.Context, name string) (*record.Record, error) {
 	return follow.Load(ctx, p.Access, component.Identity{Namespace: p.Namespace, Name: name})
 }
 
 // History prints the last applies of a component, including one that has no result yet.
 func (p *Plugin) History(ctx context.Context, name string) error {
-	rec, err := p.load(ctx, name)
+	rec, err := p.loadRecord(ctx, name)
 	if err != nil {
 		return err
 	}
 	p.noteKilled(ctx, rec)
+
 	entries := rec.History
 	if rec.Phase == record.Processing || len(entries) == 0 {
+		// An apply adds its entry at its end. So add one for the current revision, with the record's present status.
 		entries = rec.HistoryWith(rec.Reason, rec.Updated)
 	}
+
 	all := make([]revision, len(entries))
 	rows := [][]string{{"REVISION", "TIME", "RESULT", "SOURCE", "VERSION", "APP VERSION", "CHANGES"}}
 	for i, e := range entries {
@@ -61,6 +66,8 @@ func (p *Plugin) History(ctx context.Context, name string) error {
 	if p.JSON {
 		return p.printJSON(all, "  ")
 	}
+
+	// Only a failed apply has a cause, so most tables need no such column.
 	if slices.ContainsFunc(entries, func(e record.Entry) bool { return e.Cause != "" }) {
 		rows[0] = append(rows[0], "CAUSE")
 		for i, e := range entries {

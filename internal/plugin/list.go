@@ -25,18 +25,20 @@ type summary struct {
 	Updated      time.Time   `json:"updated"`
 }
 
-func summaryOf(rec *record.Record, about *health.Report) summary {
+// summaryOf combines the stored record of a component with the report about its live objects.
+func summaryOf(rec *record.Record, report *health.Report) summary {
 	s := summary{
 		Namespace:  rec.Namespace,
 		Name:       rec.Name,
-		State:      about.Status,
-		Reason:     about.Reason,
-		Health:     about.Health,
+		State:      report.Status,
+		Reason:     report.Reason,
+		Health:     report.Health,
 		Revision:   rec.Revision,
 		AppVersion: rec.ChartInfo.AppVersion,
 		Updated:    rec.Updated.Truncate(time.Second),
 	}
 	if rec.Chart {
+		// The source is a Helm chart. For other sources, the revision is no chart version, but for example a commit.
 		s.Chart = rec.ChartName
 		s.ChartVersion = rec.Artifact.Revision
 	}
@@ -55,12 +57,14 @@ func (p *Plugin) List(ctx context.Context) error {
 		p.print("Namespace " + p.Namespace + " has no components. To list those of all namespaces, add -A.")
 		return nil
 	}
+
 	rows := [][]string{{"NAMESPACE", "NAME", "STATE", "HEALTH", "REVISION", "CHART", "APP VERSION", "UPDATED"}}
 	for _, s := range all {
 		rows = append(rows, []string{s.Namespace, s.Name, s.State, string(s.Health), fmt.Sprint(s.Revision),
 			chartOf(s.Chart, s.ChartVersion), s.AppVersion, s.Updated.Format(time.RFC3339)})
 	}
 	if p.Namespace != "" {
+		// As in kubectl get, only a list of all namespaces has the column NAMESPACE.
 		for i := range rows {
 			rows[i] = rows[i][1:]
 		}
@@ -68,20 +72,24 @@ func (p *Plugin) List(ctx context.Context) error {
 	return p.printTable(rows)
 }
 
-// summaries reads the objects once for all components whose providers have the same settings.
+// summaries returns a summary for each component, in the order of the records.
 func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
 	records, err := record.List(ctx, p.Access.ProviderCluster(), p.Namespace)
 	if err != nil {
 		return nil, p.Access.ConnectionError(err)
 	}
-	alike := map[string][]*record.Record{}
+
+	// A record has the settings of the provider that wrote it, such as ready_when, which decide about health.
+	// The live objects are read once for all components with the same settings.
+	bySettings := map[string][]*record.Record{}
 	for _, rec := range records {
 		p.noteKilled(ctx, rec)
 		settings := fmt.Sprintf("%#v", rec.Settings)
-		alike[settings] = append(alike[settings], rec)
+		bySettings[settings] = append(bySettings[settings], rec)
 	}
+
 	all := make([]summary, len(records))
-	for _, group := range alike {
+	for _, group := range bySettings {
 		reports, err := health.OfRecords(ctx, follow.AccessFor(p.Access, group[0]), group, 0)
 		if err != nil {
 			return nil, err

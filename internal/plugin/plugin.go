@@ -24,7 +24,7 @@ type Plugin struct {
 	Out       io.Writer
 	// JSON selects JSON instead of text.
 	JSON bool
-	// Size returns the columns and rows of the terminal; nil if Out is none.
+	// Size returns the columns and rows of the terminal. It is nil unless Out is a terminal that can be redrawn.
 	Size func() (columns, rows int)
 }
 
@@ -39,12 +39,13 @@ func (p *Plugin) print(lines ...string) {
 	}
 }
 
-// cleaned returns a value as plain data, with masked texts.
-func (p *Plugin) cleaned(value any) (any, error) {
+// maskedData returns a value as plain data, with masked texts.
+func (p *Plugin) maskedData(value any) (any, error) {
 	text, err := json.Marshal(value)
 	if err != nil {
 		return nil, err
 	}
+
 	var content any
 	if err := jsonvalue.Decoder(text).Decode(&content); err != nil {
 		return nil, err
@@ -52,12 +53,13 @@ func (p *Plugin) cleaned(value any) (any, error) {
 	return p.clean(content), nil
 }
 
+// clean masks the secrets in the texts of decoded JSON, and removes control characters. It changes lists in place.
 func (p *Plugin) clean(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
 		copied := make(map[string]any, len(v))
 		for key, item := range v {
-			// Keys are public, and scripts depend on them.
+			// Keys are public, and scripts depend on them. So they pass a redactor that knows no secret values.
 			copied[new(redact.Redactor).Clean(key)] = p.clean(item)
 		}
 		return copied
@@ -73,10 +75,11 @@ func (p *Plugin) clean(value any) any {
 
 // printJSON writes a value with an indentation, or on one line if that is empty.
 func (p *Plugin) printJSON(value any, indent string) error {
-	content, err := p.cleaned(value)
+	content, err := p.maskedData(value)
 	if err != nil {
 		return err
 	}
+
 	encoder := json.NewEncoder(p.Out)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", indent)
@@ -109,7 +112,7 @@ func Describe(err error) string {
 	for _, problem := range object.Problems(err) {
 		text := problem.Error()
 		if aborted, ok := errors.AsType[*fault.AbortedError](problem); ok {
-			text = aborted.Err.Error() // Its advice is about the provider.
+			text = aborted.Err.Error() // The wrapper adds advice about the provider, which does not apply to the plugin.
 		}
 		if titled, ok := errors.AsType[*fault.ComponentError](problem); ok {
 			text = titled.Title + ": " + text

@@ -21,16 +21,20 @@ type StatusOptions struct {
 	Logs bool
 }
 
-// Status prints the objects of a component, and why they are not ready. It then returns [ErrNotReady].
+// Status prints the objects of a component, and why they are not ready. It returns [ErrNotReady] unless the
+// component is ready or has been deleted.
 func (p *Plugin) Status(ctx context.Context, name string, options StatusOptions) error {
-	rec, err := p.load(ctx, name)
+	rec, err := p.loadRecord(ctx, name)
 	if err != nil {
 		return err
 	}
+
 	access := p.Access
 	if !options.Logs {
+		// Hide the logs of a component with secret inputs, because only an apply knows those and can mask them.
 		access = access.With(func(o *session.Options) { o.Logs = session.LogsIfMaskable })
 	}
+
 	var last *follow.Snapshot
 	if options.Watch {
 		last, err = p.watch(ctx, access, rec, options.Timeout)
@@ -40,20 +44,25 @@ func (p *Plugin) Status(ctx context.Context, name string, options StatusOptions)
 	if err != nil {
 		return err
 	}
+
 	diagnosis := last.Diagnosis(ctx)
 	if len(diagnosis) > 0 && last.HidesLogs() {
 		diagnosis = append(diagnosis, "", " "+hiddenLogs)
 	}
+
 	switch {
 	case p.JSON && options.Watch:
+		// A watch prints one JSON object on each line, and so does its result.
 		err = p.printJSON(statusOf(last, diagnosis), "")
 	case p.JSON:
 		err = p.printJSON(statusOf(last, diagnosis), "  ")
 	case options.Watch && p.Size == nil:
-		p.print(ending(last, diagnosis)...)
+		// Without a terminal, the watch has printed a line for each change, so the tree would repeat them.
+		p.print(resultLines(last, diagnosis)...)
 	default:
-		p.print(slices.Concat(p.tree(last), ending(last, diagnosis))...)
+		p.print(slices.Concat(p.tree(last), resultLines(last, diagnosis))...)
 	}
+
 	succeeded := last.Result == follow.Ready || last.Result == follow.Deleted
 	if err == nil && !succeeded {
 		return ErrNotReady
@@ -63,19 +72,24 @@ func (p *Plugin) Status(ctx context.Context, name string, options StatusOptions)
 
 const hiddenLogs = "Logs are hidden, because only an apply can mask the secret inputs or lookups of the component. To show them anyway, add --logs."
 
-// ending returns the lines that explain the result.
-func ending(s *follow.Snapshot, diagnosis []string) []string {
+// resultLines returns the lines that explain the result.
+func resultLines(s *follow.Snapshot, diagnosis []string) []string {
 	history := s.Record.History
 	rolledBack := len(history) > 0 && history[len(history)-1].Result == record.ReasonRolledBack
+
 	var lines []string
 	if s.Cause != "" {
+		// The snapshot says what has become of the run, such as that it has stopped without a result.
 		lines = append(lines, "", s.Cause)
 	} else if s.Result != follow.Running && rolledBack {
+		// After a rollback, all objects can be ready. While an apply runs, that entry is about the one before.
 		lines = append(lines, "", "The last apply was rolled back to this revision.")
 	}
+	// The record says why that apply has failed. This only adds to one of the two sentences above.
 	if cause := s.Record.LastCause(); cause != "" && len(lines) > 0 {
 		lines = append(lines, "Cause: "+cause)
 	}
+
 	lines = append(lines, s.RejectionLines()...)
 	if len(diagnosis) > 0 {
 		lines = slices.Concat(lines, []string{"", "Not ready:"}, diagnosis)
@@ -83,17 +97,20 @@ func ending(s *follow.Snapshot, diagnosis []string) []string {
 	return lines
 }
 
-// tree returns the groups of a snapshot with their objects.
+// tree returns a headline, and below it the groups of a snapshot, such as waves and hooks, with their objects.
 func (p *Plugin) tree(s *follow.Snapshot) []string {
 	lines := []string{s.Headline()}
+	// Add the health of the objects, unless the headline already says "Failed", or ends with the same word.
 	health := string(s.Report.Health)
 	if s.Result != follow.Failed && !strings.HasSuffix(lines[0], health) {
 		lines[0] += ", " + health
 	}
+
 	width := 0
 	for _, o := range s.Objects() {
 		width = max(width, len(o.Key))
 	}
+
 	for i, group := range s.Groups {
 		branch, trunk := branches(i, len(s.Groups))
 		lines = append(lines,
@@ -115,6 +132,7 @@ func branches(i, count int) (node, children string) {
 	return "├─ ", "│  "
 }
 
+// markOf returns the symbol for an object: it is done, has failed, is not written yet, or is in progress.
 func markOf(o follow.Object) string {
 	switch {
 	case o.Done:
@@ -154,6 +172,7 @@ type objectStatus struct {
 	Pods map[string]string `json:"pods,omitempty"`
 }
 
+// statusOf returns what -o json prints of a snapshot.
 func statusOf(s *follow.Snapshot, diagnosis []string) status {
 	all := status{
 		summary:    summaryOf(s.Record, s.Report),
@@ -164,6 +183,7 @@ func statusOf(s *follow.Snapshot, diagnosis []string) status {
 		Failure:    s.Record.LastCause(),
 		Rejections: s.Rejections(),
 	}
+
 	for _, group := range s.Groups {
 		objects := make([]objectStatus, len(group.Objects))
 		for i, o := range group.Objects {

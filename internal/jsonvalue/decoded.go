@@ -15,10 +15,11 @@ func EachMap(list any, call func(map[string]any)) {
 	}
 }
 
-// Merge merges maps recursively and replaces all other values. It changes neither of its arguments.
+// Merge merges maps recursively. For all other values, over wins. It changes neither of its arguments.
 func Merge(under, over map[string]any) map[string]any {
 	all := make(map[string]any, len(under)+len(over))
 	maps.Copy(all, under)
+
 	for key, value := range over {
 		below, isMap := all[key].(map[string]any)
 		above, alsoMap := value.(map[string]any)
@@ -59,7 +60,7 @@ func Decoder(text []byte) *json.Decoder {
 	return decoder
 }
 
-// Object decodes a JSON object with exact numbers. It returns nil for any other text.
+// Object decodes a JSON object with exact numbers. It returns nil for invalid JSON, a list or a single text or number.
 func Object(text string) any {
 	var content map[string]any
 	if Decoder([]byte(text)).Decode(&content) != nil {

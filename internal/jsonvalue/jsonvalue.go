@@ -65,6 +65,7 @@ type walker struct{ at Path }
 func (w *walker) enter(token string) { w.at = append(w.at, token) }
 func (w *walker) leave()             { w.at = w.at[:len(w.at)-1] }
 
+// leaves yields each leaf of a value. It returns false as soon as yield does, which ends the walk.
 func (w *walker) leaves(value any, yield func(Path, any) bool) bool {
 	switch v := value.(type) {
 	case map[string]any:
@@ -89,6 +90,7 @@ func (w *walker) leaves(value any, yield func(Path, any) bool) bool {
 	return yield(w.at, value)
 }
 
+// mapped implements [MapAt] for the value at the walker's path.
 func (w *walker) mapped(value any, replace func(Path, any) any) any {
 	switch v := value.(type) {
 	case map[string]any:

@@ -10,10 +10,11 @@ type Path []string
 
 // Pointer returns the path as a JSON pointer (RFC 6901).
 func (p Path) Pointer() string {
-	size := len(p)
+	size := len(p) // a slash for each token
 	for _, token := range p {
 		size += len(token)
 	}
+
 	var pointer strings.Builder
 	pointer.Grow(size)
 	for _, token := range p {

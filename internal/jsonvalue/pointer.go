@@ -16,6 +16,8 @@ func CheckPointer(pointer string) error {
 	if !strings.HasPrefix(pointer, "/") || pointer == "/" {
 		return fmt.Errorf("%q is not a JSON pointer: it must begin with a slash, such as /spec/replicas", pointer)
 	}
+
+	// A tilde may only begin one of the two escapes.
 	rest := strings.NewReplacer("~0", "", "~1", "").Replace(pointer)
 	if strings.Contains(rest, "~") {
 		return fmt.Errorf("%q is not a JSON pointer: within a key, write ~0 for ~ and ~1 for /", pointer)
@@ -61,6 +63,7 @@ func SetValueAt(content any, pointer string, value any) {
 	if !ok {
 		return
 	}
+
 	token := pointer[last+1:]
 	switch v := parent.(type) {
 	case map[string]any:
@@ -101,6 +104,7 @@ func Expand(value any, pattern string) []string {
 			}
 		})
 	}
+
 	visit(value, "", strings.Split(pattern, "/")[1:])
 	slices.Sort(found)
 	return found
@@ -141,6 +145,7 @@ func Without(value any, patterns []string) any {
 	return without(value, "", gone)
 }
 
+// without returns a deep copy of a value, without the parts whose pointers are in gone. at is the value's own pointer.
 func without(value any, at string, gone map[string]bool) any {
 	switch v := value.(type) {
 	case map[string]any:

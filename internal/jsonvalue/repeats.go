@@ -10,9 +10,12 @@ import (
 
 // Repeats are JSON pointers to list items that equal the item before them, in the order of the document.
 // Each index counts all items, including the repeated ones.
+//
+// For example, a chart writes a variable twice into env. Server-side apply refuses that, so the repeat is dropped.
 type Repeats []string
 
-// RepeatsIn finds the maps that repeat the item before them in the chosen lists.
+// RepeatsIn finds the maps that repeat the item before them. chosen gets the pointer to a list, and says whether
+// its repeats count.
 func RepeatsIn(content map[string]any, chosen func(list string) bool) (found Repeats) {
 	var visit func(value any, at Path)
 	visit = func(value any, at Path) {
@@ -23,6 +26,7 @@ func RepeatsIn(content map[string]any, chosen func(list string) bool) (found Rep
 			}
 		case []any:
 			for i, item := range v {
+				// Other items can be repeated on purpose, such as -v in a container's args.
 				_, isMap := item.(map[string]any)
 				isRepeat := isMap && i > 0 && reflect.DeepEqual(item, v[i-1])
 				if isRepeat && chosen(at.Pointer()) {
@@ -33,6 +37,7 @@ func RepeatsIn(content map[string]any, chosen func(list string) bool) (found Rep
 			}
 		}
 	}
+
 	visit(content, nil)
 	return found
 }
@@ -42,6 +47,7 @@ func (r Repeats) Drop(content map[string]any) map[string]any {
 	if len(r) == 0 {
 		return content
 	}
+
 	gone := map[string]bool{}
 	for _, pointer := range r {
 		gone[pointer] = true
@@ -55,19 +61,23 @@ func (r Repeats) Restore(dropped map[string]any) map[string]any {
 	return r.RestoreAsIn(dropped, dropped)
 }
 
-// RestoreAsIn is [Repeats.Restore] for a later state of an object. It leaves a list alone if that has gained or lost
-// items since then, because another item may have the index now.
+// RestoreAsIn is [Repeats.Restore] for a later state of the object that Drop has returned as dropped. It leaves a list
+// alone if that has gained or lost items since then, because another item may have the index now.
 func (r Repeats) RestoreAsIn(later, dropped map[string]any) map[string]any {
 	if len(r) == 0 {
 		return later
 	}
+
+	// With nothing to leave out, without makes a deep copy.
 	restored, _ := without(later, "", nil).(map[string]any)
 	for _, pointer := range r {
 		list, i := splitIndex(pointer)
 		items := listAt(restored, list)
+
+		// later and dropped lack all repeats, so a nested list can be at another index there.
 		shifted := r.Shift(list)
 		sameLength := len(listAt(later, shifted)) == len(listAt(dropped, shifted))
-		hasOriginal := i > 0 && i <= len(items)
+		hasOriginal := i > 0 && i <= len(items) // the item before the repeat, which is copied
 		if sameLength && hasOriginal {
 			SetValueAt(restored, list, slices.Insert(items, i, without(items[i-1], "", nil)))
 		}
@@ -77,12 +87,14 @@ func (r Repeats) RestoreAsIn(later, dropped map[string]any) map[string]any {
 
 // Shift returns where the value at a pointer is after [Repeats.Drop]. A repeated item leads to the one that stays.
 func (r Repeats) Shift(pointer string) string {
+	// Begin with the last repeat, because removing it does not move the earlier ones.
 	for _, repeat := range slices.Backward(r) {
-		list, dropped := splitIndex(repeat)
+		list, droppedIndex := splitIndex(repeat)
 		rest, within := strings.CutPrefix(pointer, list+"/")
 		token, _, _ := strings.Cut(rest, "/")
 		i, err := strconv.Atoi(token)
-		if within && err == nil && i >= dropped {
+		if within && err == nil && i >= droppedIndex {
+			// The pointer leads through the dropped item or a later one of the same list.
 			pointer = list + "/" + strconv.Itoa(i-1) + rest[len(token):]
 		}
 	}
@@ -98,6 +110,7 @@ func (r Repeats) Lists() (lists []string) {
 	return Union(lists)
 }
 
+// splitIndex splits a pointer such as /env/2 into /env and 2. An invalid index becomes 0.
 func splitIndex(pointer string) (list string, index int) {
 	last := max(strings.LastIndex(pointer, "/"), 0)
 	index, _ = strconv.Atoi(strings.TrimPrefix(pointer[last:], "/")) // No repeated item has the index 0.

@@ -21,6 +21,7 @@ func main() {
 	err := run(os.Args[1:], os.Stdout, os.Stderr)
 	switch {
 	case errors.Is(err, flag.ErrHelp):
+		// The flag package has printed the usage, as the user has asked.
 	case err != nil:
 		fmt.Fprintf(os.Stderr, "component-migrate: %v\n", err)
 		os.Exit(1)
@@ -47,8 +48,10 @@ func run(args []string, stdout, stderr io.Writer) error {
 		fmt.Fprint(stderr, usage)
 		flags.PrintDefaults()
 	}
+
+	// Options can also follow the directory. Parse stops at the first argument that is no option, so take that one,
+	// if there is any, and parse the rest.
 	var directories []string
-	// Options can also follow the directory.
 	for ; len(args) > 0; args = flags.Args()[min(1, flags.NArg()):] {
 		if err := flags.Parse(args); err != nil {
 			return err
@@ -58,16 +61,19 @@ func run(args []string, stdout, stderr io.Writer) error {
 	if len(directories) != 1 {
 		return fmt.Errorf("expected one DIRECTORY, got %d: run component-migrate -help", len(directories))
 	}
+
 	result, err := migrate.Directory(directories[0], migrate.Options{Namespace: os.Getenv("HELM_NAMESPACE")})
 	if err != nil {
 		return fmt.Errorf("%w\nNo file was changed", err)
 	}
+
 	// The files come first, because a reader such as head can end the program by closing the pipe.
 	if *write {
 		if err := result.Write(); err != nil {
 			return err
 		}
 	}
+
 	for _, change := range result.Changes {
 		diff, err := change.Diff()
 		if err == nil {
@@ -77,6 +83,7 @@ func run(args []string, stdout, stderr io.Writer) error {
 			return err
 		}
 	}
+
 	for _, line := range result.NoteLines() {
 		fmt.Fprintln(stderr, line)
 	}
@@ -87,6 +94,7 @@ func run(args []string, stdout, stderr io.Writer) error {
 	return nil
 }
 
+// summary says how many releases were converted, or can be without -write, and what to do next.
 func summary(result *migrate.Result, written bool) string {
 	total := result.Converted + result.Unconverted
 	switch {

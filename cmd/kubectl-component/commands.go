@@ -20,6 +20,7 @@ type commands struct {
 	output string
 }
 
+// newCommand returns the root command, with kubectl's flags for the connection and all subcommands.
 func newCommand(p *plugin.Plugin) *cobra.Command {
 	c := &commands{plugin: p, kube: genericclioptions.NewConfigFlags(false)}
 	root := &cobra.Command{
@@ -31,15 +32,18 @@ func newCommand(p *plugin.Plugin) *cobra.Command {
 		SilenceUsage:      true,
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
 	}
+
 	flags := root.PersistentFlags()
 	flags.StringVarP(&c.output, "output", "o", "", "output format: json")
-	// The plugin has no cache, and its own time limits.
+	// Without these two fields, AddFlags omits --cache-dir and --request-timeout. The plugin has no cache, and its
+	// own time limits.
 	c.kube.CacheDir = nil
 	c.kube.Timeout = nil
 	c.kube.AddFlags(flags)
+
 	root.AddCommand(c.list(), c.status(),
-		c.named("values", "Print the masked values of the last apply", p.Values),
-		c.named("history", "List the last ten applies", p.History))
+		c.aboutOneComponent("values", "Print the masked values of the last apply", p.Values),
+		c.aboutOneComponent("history", "List the last ten applies", p.History))
 	return root
 }
 
@@ -60,6 +64,7 @@ func (c *commands) list() *cobra.Command {
 			return c.plugin.List(command.Context())
 		},
 	}
+
 	flags := command.Flags()
 	flags.BoolVarP(&all, "all-namespaces", "A", false, "list the components of all namespaces")
 	return command
@@ -67,13 +72,15 @@ func (c *commands) list() *cobra.Command {
 
 func (c *commands) status() *cobra.Command {
 	var options plugin.StatusOptions
-	command := c.named("status", "Show the waves and objects, and why they are not ready", func(ctx context.Context, name string) error {
-		if options.Timeout != 0 && !options.Watch {
-			return errors.New("--timeout needs --watch")
-		}
-		return c.plugin.Status(ctx, name, options)
-	})
+	command := c.aboutOneComponent("status", "Show the waves and objects, and why they are not ready",
+		func(ctx context.Context, name string) error {
+			if options.Timeout != 0 && !options.Watch {
+				return errors.New("--timeout needs --watch")
+			}
+			return c.plugin.Status(ctx, name, options)
+		})
 	command.Long = command.Short + ".\nThe exit code is 0 if the component is ready, 2 if it is not, and 1 after an error."
+
 	flags := command.Flags()
 	flags.BoolVarP(&options.Watch, "watch", "w", false, "follow the rollout until it is ready or has failed")
 	flags.DurationVar(&options.Timeout, "timeout", 0, "end the watch after this time, such as 5m")
@@ -81,8 +88,10 @@ func (c *commands) status() *cobra.Command {
 	return command
 }
 
-// named returns a command about one component.
-func (c *commands) named(verb, description string, run func(ctx context.Context, name string) error) *cobra.Command {
+// aboutOneComponent returns a command whose only argument is the name of a component. It connects, and then calls run.
+func (c *commands) aboutOneComponent(
+	verb, description string, run func(ctx context.Context, name string) error,
+) *cobra.Command {
 	return &cobra.Command{
 		Use:   verb + " NAME",
 		Short: description,
@@ -93,7 +102,8 @@ func (c *commands) named(verb, description string, run func(ctx context.Context,
 			if err := c.connect(); err != nil {
 				return err
 			}
-			// Plans and errors call a component "namespace/name".
+
+			// Plans and errors call a component "namespace/name", so accept that form. It overrides --namespace.
 			name := args[0]
 			if namespace, rest, ok := strings.Cut(name, "/"); ok {
 				c.plugin.Namespace = namespace
@@ -110,6 +120,7 @@ func (c *commands) connect() error {
 	if c.output != "" && !c.plugin.JSON {
 		return fmt.Errorf("unknown output format %q: use json", c.output)
 	}
+
 	config, err := c.kube.ToRESTConfig()
 	if err != nil {
 		return err
@@ -117,14 +128,16 @@ func (c *commands) connect() error {
 	// Without a kubeconfig, the library assumes an unprotected server on this machine.
 	raw, _ := c.kube.ToRawKubeConfigLoader().RawConfig()
 	hasNoServer := len(raw.Clusters) == 0 && *c.kube.APIServer == ""
-	if hasNoServer && strings.HasPrefix(config.Host, "http://") {
+	if hasNoServer && strings.HasPrefix(config.Host, "http://") { // Inside a pod, the server has HTTPS.
 		return errors.New("no kubeconfig was found: set KUBECONFIG, or add --kubeconfig")
 	}
 	c.plugin.Namespace, _, err = c.kube.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
 		return err
 	}
+
 	cluster.Tune(config)
+	// Mask the credentials in all output, in case an error quotes them.
 	c.plugin.Access.Secrets.Add([]string{config.BearerToken, config.Password})
 	connection, err := cluster.New(config, "")
 	if err == nil {

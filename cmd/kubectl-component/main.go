@@ -33,35 +33,42 @@ const (
 
 func main() { os.Exit(run(context.Background())) }
 
+// run executes the command line, and returns the exit code.
 func run(ctx context.Context) int {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
+
 	// The libraries of Kubernetes would print answers of the server without masking them.
 	klog.SetLogger(logr.Discard())
 	p := &plugin.Plugin{Access: session.New(session.Options{}), Out: os.Stdout}
-	if redraws() {
-		p.Size = size
+	if canRedraw() {
+		p.Size = terminalSize
 	}
+
 	err := newCommand(p).ExecuteContext(ctx)
 	switch {
 	case err == nil:
 		return 0
 	case ctx.Err() != nil:
+		// After Ctrl-C, any error is only a consequence, so it is not printed.
 		return exitInterrupted
 	case errors.Is(err, plugin.ErrNotReady):
+		// The status has already said why.
 		return exitNotReady
 	}
 	fmt.Fprintln(os.Stderr, "error:", p.Access.Clean(plugin.Describe(err)))
 	return exitError
 }
 
-// redraws reports whether the output is a terminal that can move its cursor.
-func redraws() bool {
+// canRedraw reports whether the output is a terminal that can move its cursor.
+func canRedraw() bool {
+	// On Windows, only Windows Terminal is known to understand escape sequences. It sets WT_SESSION.
 	knowsEscapes := os.Getenv("TERM") != "dumb" && (runtime.GOOS != "windows" || os.Getenv("WT_SESSION") != "")
 	return term.IsTerminal(int(os.Stdout.Fd())) && knowsEscapes
 }
 
-func size() (columns, rows int) {
+// terminalSize returns the size of the terminal, or the traditional one if the terminal reports none.
+func terminalSize() (columns, rows int) {
 	columns, rows, err := term.GetSize(int(os.Stdout.Fd()))
 	if err != nil || columns == 0 {
 		return 80, 24

@@ -15,13 +15,15 @@ func newAPIs(known []string, crds []object.Manifest, objects []hook.Object) []st
 	for _, t := range objects {
 		manifests = append(manifests, t.Manifest)
 	}
-	return slices.DeleteFunc(crd.APIVersions(manifests...), func(api string) bool { return slices.Contains(known, api) })
+	isKnown := func(api string) bool { return slices.Contains(known, api) }
+	return slices.DeleteFunc(crd.APIVersions(manifests...), isKnown)
 }
 
 // omittedCRDs returns the CustomResourceDefinitions of a pass that the next one lacks.
 func omittedCRDs(pass, next []hook.Object) []hook.Object {
 	return slices.DeleteFunc(slices.Clone(pass), func(o hook.Object) bool {
 		id := o.ID()
-		return id.GroupKind() != crd.Kind || slices.ContainsFunc(next, func(other hook.Object) bool { return other.ID() == id })
+		hasSameID := func(other hook.Object) bool { return other.ID() == id }
+		return id.GroupKind() != crd.Kind || slices.ContainsFunc(next, hasSameID)
 	})
 }

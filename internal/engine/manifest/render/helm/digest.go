@@ -21,7 +21,8 @@ type hashedFiles struct {
 }
 
 func (h *hashedFiles) digestOf(files []helmlib.File) digest {
-	if !slices.EqualFunc(files, h.files, func(a, b helmlib.File) bool { return a.Name == b.Name && bytes.Equal(a.Data, b.Data) }) {
+	sameFile := func(a, b helmlib.File) bool { return a.Name == b.Name && bytes.Equal(a.Data, b.Data) }
+	if !slices.EqualFunc(files, h.files, sameFile) {
 		sum := sha256.New()
 		for _, file := range files {
 			sum.Write(fmt.Appendf(nil, "%q%d:", file.Name, len(file.Data)))

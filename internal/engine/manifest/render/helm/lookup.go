@@ -70,7 +70,8 @@ func (c lookupClient) List(context.Context, metav1.ListOptions) (*unstructured.U
 // read returns an object or a list. If it does not exist, the error is the one that Helm turns into
 // an empty map.
 func (c lookupClient) read(name string) (map[string]any, error) {
-	content, err := c.provider.lookup.Ask(lookup.Query{APIVersion: c.apiVersion, Kind: c.kind, Namespace: c.namespace, Name: name})
+	query := lookup.Query{APIVersion: c.apiVersion, Kind: c.kind, Namespace: c.namespace, Name: name}
+	content, err := c.provider.lookup.Ask(query)
 	if err != nil {
 		return nil, fmt.Errorf("lookup of %s %q in namespace %q: %w", c.kind, name, c.namespace, err)
 	}

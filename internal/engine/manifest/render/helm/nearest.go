@@ -33,7 +33,8 @@ func movedKey(defaults map[string]any, path jsonvalue.Path) jsonvalue.Path {
 	}
 	distance := func(place jsonvalue.Path) int { return max(len(place)-len(path), len(path)-len(place)) }
 	slices.SortFunc(places, func(a, b jsonvalue.Path) int { return cmp.Compare(distance(a), distance(b)) })
-	if len(places) == 0 || len(places) > 1 && distance(places[0]) == distance(places[1]) {
+	isAmbiguous := len(places) > 1 && distance(places[0]) == distance(places[1])
+	if len(places) == 0 || isAmbiguous {
 		return nil
 	}
 	return places[0]

@@ -35,7 +35,13 @@ type answer struct {
 
 // observationsOf returns what is known before the templates of a release run.
 func observationsOf(r *release) observations {
-	o := observations{templates: r.templates, withoutProbe: r.withoutProbe, helm: r.helm, stored: maps.Clone(r.in.Generated), former: r.former}
+	o := observations{
+		templates:    r.templates,
+		withoutProbe: r.withoutProbe,
+		helm:         r.helm,
+		stored:       maps.Clone(r.in.Generated),
+		former:       r.former,
+	}
 	o.helm.APIVersions = slices.Clone(r.helm.APIVersions)
 	return o
 }

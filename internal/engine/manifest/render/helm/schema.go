@@ -34,7 +34,8 @@ func checkSchemas(helm helmlib.Library, loaded helmlib.Part, path string, values
 				fmt.Errorf("the value of %q must be a map, because it contains the values of the subchart with that name", sub.Name))
 			continue
 		}
-		problems = append(problems, object.Problems(checkSchemas(helm, sub, path+"/"+sub.Name, inner, sensitiveOf(sensitive, sub.Name)))...)
+		err := checkSchemas(helm, sub, path+"/"+sub.Name, inner, sensitiveOf(sensitive, sub.Name))
+		problems = append(problems, object.Problems(err)...)
 	}
 	return errors.Join(problems...)
 }

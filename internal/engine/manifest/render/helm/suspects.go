@@ -32,7 +32,8 @@ func (k chartKeys) add(chart helmlib.Part, at jsonvalue.Path) map[string]any {
 	for _, subchart := range chart.Subcharts {
 		for _, key := range chart.KeysOf(subchart.Name) {
 			inner := append(slices.Clip(at), key)
-			k.subcharts[inner.Pointer()], defaults[key] = true, k.add(subchart, inner)
+			k.subcharts[inner.Pointer()] = true
+			defaults[key] = k.add(subchart, inner)
 		}
 	}
 	for _, path := range chart.Switches() {
@@ -51,7 +52,8 @@ func overlaid(under, over map[string]any) map[string]any {
 	all := maps.Clone(under)
 	for key, value := range over {
 		below, isMap := all[key].(map[string]any)
-		if above, _ := value.(map[string]any); isMap {
+		if isMap {
+			above, _ := value.(map[string]any)
 			value = overlaid(below, above)
 		}
 		all[key] = value
@@ -136,9 +138,11 @@ func misspells(path, nearest jsonvalue.Path) bool {
 		return false
 	}
 	const longWord = 6
-	inside := min(len(key), len(meant)) >= longWord && key[0] == meant[0] && key[len(key)-1] == meant[len(meant)-1]
+	isLong := min(len(key), len(meant)) >= longWord
+	inside := isLong && key[0] == meant[0] && key[len(key)-1] == meant[len(meant)-1]
 	isSwitch := min(key, meant) == "enable" && max(key, meant) == "enabled"
-	return inside || isSwitch || slices.Equal(slices.Sorted(slices.Values([]byte(key))), slices.Sorted(slices.Values([]byte(meant))))
+	sortedLetters := func(word string) []byte { return slices.Sorted(slices.Values([]byte(word))) }
+	return inside || isSwitch || slices.Equal(sortedLetters(key), sortedLetters(meant))
 }
 
 // usageOf reads the templates of a chart, and the values and files that it can pass to tpl.

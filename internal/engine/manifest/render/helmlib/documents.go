@@ -12,7 +12,9 @@ import (
 
 func (helm3) Split(text string) []string {
 	// Helm's regular expression takes longer than the template. Most texts have one document.
-	if only := strings.TrimSpace(text); only != "" && !strings.HasPrefix(only, "---") && !strings.Contains(only, "\n---") {
+	only := strings.TrimSpace(text)
+	hasSeparator := strings.HasPrefix(only, "---") || strings.Contains(only, "\n---")
+	if only != "" && !hasSeparator {
 		return []string{only}
 	}
 	return inOrder(releaseutil.SplitManifests(text))

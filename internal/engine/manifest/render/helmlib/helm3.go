@@ -30,7 +30,8 @@ func (helm3) Validate(values map[string]any, schema []byte) error {
 }
 
 func (h helm3) Load(files []File) (*Chart, error) {
-	loaded, err := loader.LoadFiles(mapped(files, func(f File) *loader.BufferedFile { return &loader.BufferedFile{Name: f.Name, Data: f.Data} }))
+	buffered := func(f File) *loader.BufferedFile { return &loader.BufferedFile{Name: f.Name, Data: f.Data} }
+	loaded, err := loader.LoadFiles(mapped(files, buffered))
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +50,8 @@ func (h helm3) Load(files []File) (*Chart, error) {
 // clone copies what Helm changes when it processes the dependencies of a chart.
 func (h helm3) clone(loaded *chart.Chart) *chart.Chart {
 	c := shallow(loaded)
-	c.Metadata, c.Values = shallow(c.Metadata), copyValues(c.Values)
+	c.Metadata = shallow(c.Metadata)
+	c.Values = copyValues(c.Values)
 	c.Metadata.Dependencies = mapped(c.Metadata.Dependencies, shallow)
 	c.SetDependencies(mapped(c.Dependencies(), h.clone)...)
 	return c
@@ -66,7 +68,9 @@ func (h helm3) configure(c *chart.Chart, values map[string]any) (*Configured, er
 	return &Configured{
 		Part:   h.part(c, ""),
 		Values: merged,
-		CRDs:   mapped(c.CRDObjects(), func(crd chart.CRD) File { return File{filepath.ToSlash(crd.Filename), crd.File.Data} }),
+		CRDs: mapped(c.CRDObjects(), func(crd chart.CRD) File {
+			return File{filepath.ToSlash(crd.Filename), crd.File.Data}
+		}),
 		evaluate: func(r Release, cluster Cluster, values map[string]any) (map[string]string, error) {
 			return h.evaluate(c, r, cluster, values)
 		},
@@ -84,7 +88,9 @@ func (h helm3) part(c *chart.Chart, folder string) Part {
 		Files:     mapped(c.Files, file),
 		Defaults:  c.Values,
 		Schema:    c.Schema,
-		Subcharts: mapped(c.Dependencies(), func(sub *chart.Chart) Part { return h.part(sub, folder+"charts/"+sub.Name()+"/") }),
+		Subcharts: mapped(c.Dependencies(), func(sub *chart.Chart) Part {
+			return h.part(sub, folder+"charts/"+sub.Name()+"/")
+		}),
 		dependencies: mapped(c.Metadata.Dependencies, func(d *chart.Dependency) dependency {
 			return dependency{d.Name, d.Alias, d.Condition, d.Tags}
 		}),
@@ -107,9 +113,16 @@ func (helm3) evaluate(c *chart.Chart, r Release, cluster Cluster, values chartut
 	caps := chartutil.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version
 	caps.APIVersions = r.APIVersions
-	options := chartutil.ReleaseOptions{Name: r.Name, Namespace: r.Namespace, Revision: r.Revision, IsInstall: r.IsInstall, IsUpgrade: r.IsUpgrade}
+	options := chartutil.ReleaseOptions{
+		Name:      r.Name,
+		Namespace: r.Namespace,
+		Revision:  r.Revision,
+		IsInstall: r.IsInstall,
+		IsUpgrade: r.IsUpgrade,
+	}
 	// The values are merged already, so Helm gets none to merge.
-	top, err := chartutil.ToRenderValuesWithSchemaValidation(&chart.Chart{Metadata: c.Metadata}, nil, options, caps, skipSchema)
+	withoutDefaults := &chart.Chart{Metadata: c.Metadata}
+	top, err := chartutil.ToRenderValuesWithSchemaValidation(withoutDefaults, nil, options, caps, skipSchema)
 	if err != nil {
 		return nil, err
 	}

@@ -29,7 +29,8 @@ func (helm4) Validate(values map[string]any, schema []byte) error {
 }
 
 func (h helm4) Load(files []File) (*Chart, error) {
-	loaded, err := loader.LoadFiles(mapped(files, func(f File) *archive.BufferedFile { return &archive.BufferedFile{Name: f.Name, Data: f.Data} }))
+	buffered := func(f File) *archive.BufferedFile { return &archive.BufferedFile{Name: f.Name, Data: f.Data} }
+	loaded, err := loader.LoadFiles(mapped(files, buffered))
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +49,8 @@ func (h helm4) Load(files []File) (*Chart, error) {
 // clone copies what Helm changes when it processes the dependencies of a chart.
 func (h helm4) clone(loaded *chart.Chart) *chart.Chart {
 	c := shallow(loaded)
-	c.Metadata, c.Values = shallow(c.Metadata), copyValues(c.Values)
+	c.Metadata = shallow(c.Metadata)
+	c.Values = copyValues(c.Values)
 	c.Metadata.Dependencies = mapped(c.Metadata.Dependencies, shallow)
 	c.SetDependencies(mapped(c.Dependencies(), h.clone)...)
 	return c
@@ -65,7 +67,9 @@ func (h helm4) configure(c *chart.Chart, values map[string]any) (*Configured, er
 	return &Configured{
 		Part:   h.part(c, ""),
 		Values: merged,
-		CRDs:   mapped(c.CRDObjects(), func(crd chart.CRD) File { return File{filepath.ToSlash(crd.Filename), crd.File.Data} }),
+		CRDs: mapped(c.CRDObjects(), func(crd chart.CRD) File {
+			return File{filepath.ToSlash(crd.Filename), crd.File.Data}
+		}),
 		evaluate: func(r Release, cluster Cluster, values map[string]any) (map[string]string, error) {
 			return h.evaluate(c, r, cluster, values)
 		},
@@ -83,7 +87,9 @@ func (h helm4) part(c *chart.Chart, folder string) Part {
 		Files:     mapped(c.Files, file),
 		Defaults:  c.Values,
 		Schema:    c.Schema,
-		Subcharts: mapped(c.Dependencies(), func(sub *chart.Chart) Part { return h.part(sub, folder+"charts/"+sub.Name()+"/") }),
+		Subcharts: mapped(c.Dependencies(), func(sub *chart.Chart) Part {
+			return h.part(sub, folder+"charts/"+sub.Name()+"/")
+		}),
 		dependencies: mapped(c.Metadata.Dependencies, func(d *chart.Dependency) dependency {
 			return dependency{d.Name, d.Alias, d.Condition, d.Tags}
 		}),
@@ -104,9 +110,16 @@ func (helm4) evaluate(c *chart.Chart, r Release, cluster Cluster, values common.
 	caps := common.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version
 	caps.APIVersions = r.APIVersions
-	options := common.ReleaseOptions{Name: r.Name, Namespace: r.Namespace, Revision: r.Revision, IsInstall: r.IsInstall, IsUpgrade: r.IsUpgrade}
+	options := common.ReleaseOptions{
+		Name:      r.Name,
+		Namespace: r.Namespace,
+		Revision:  r.Revision,
+		IsInstall: r.IsInstall,
+		IsUpgrade: r.IsUpgrade,
+	}
 	// The values are merged already, so Helm gets none to merge.
-	top, err := util.ToRenderValuesWithSchemaValidation(&chart.Chart{Metadata: c.Metadata}, nil, options, caps, skipSchema)
+	withoutDefaults := &chart.Chart{Metadata: c.Metadata}
+	top, err := util.ToRenderValuesWithSchemaValidation(withoutDefaults, nil, options, caps, skipSchema)
 	if err != nil {
 		return nil, err
 	}

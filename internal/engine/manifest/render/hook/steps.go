@@ -66,10 +66,12 @@ func Place(options Options, crds []object.Manifest, objects []Object) Placement 
 					fmt.Sprintf("%s from %s is skipped, because Helm has no hook event %s.", o.ID(), o.Origin, o.Settings.unknown))
 			}
 			out.Hooks = append(out.Hooks, deleteHooks(options, o, span)...)
-			if !o.Settings.applied() || options.IsInstall && !o.Settings.install() {
+			awaitsFirstUpgrade := options.IsInstall && !o.Settings.install()
+			if !o.Settings.applied() || awaitsFirstUpgrade {
 				continue
 			}
-			o.Hook, o.Object = stepsOf(options, o, span), o.Object.DeepCopy()
+			o.Hook = stepsOf(options, o, span)
+			o.Object = o.Object.DeepCopy()
 			annotate(o.Manifest, options, hookAnnotations(o, span))
 		}
 		if keeps(o.Object) {
@@ -106,7 +108,8 @@ func stepsOf(options Options, o Object, span int) *object.Hook {
 			continue
 		}
 		steps.Orders[event] = o.Settings.order(event == before, span)
-		if key, order := object.Annotation(o.Object.GetAnnotations(), options.AnnotationPrefix, "apply-order"); key != "" {
+		key, order := object.Annotation(o.Object.GetAnnotations(), options.AnnotationPrefix, "apply-order")
+		if key != "" {
 			// An invalid order is refused together with the other annotations.
 			steps.Orders[event], _ = strconv.Atoi(order)
 			steps.InWave = true
@@ -132,7 +135,8 @@ func (s *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *obje
 func OfDeletion(obj *unstructured.Unstructured, policies component.Policies) *object.Hook {
 	// The items of a List have no annotations of Helm.
 	found := cmp.Or(SettingsOf(obj.Object), &Settings{})
-	return found.describe(obj, policies.PurgeOrder != nil && *policies.PurgeOrder <= 2*usualSpan)
+	ownPurge := policies.PurgeOrder != nil && *policies.PurgeOrder <= 2*usualSpan
+	return found.describe(obj, ownPurge)
 }
 
 // turn says when an object of a chart is applied. Of several objects with the same ID, the one with the
@@ -167,7 +171,9 @@ func (p *Placement) add(objects []Object, install bool) {
 		highest[o.ID()] = max(highest[o.ID()], turnOf(o, install))
 	}
 	for _, o := range objects {
-		switch id, own := o.ID(), turnOf(o, install); {
+		id := o.ID()
+		own := turnOf(o, install)
+		switch {
 		case own == notInThisRevision && (own < highest[id] || added[id]):
 		case own == onlyBeforeWaves && own < highest[id]:
 			o.Hook.SharesID = true
@@ -175,7 +181,8 @@ func (p *Placement) add(objects []Object, install bool) {
 				p.Hooks = append(p.Hooks, ForEvent{Manifest: o.Manifest, Event: event})
 			}
 		default:
-			p.Manifests, added[id] = append(p.Manifests, o.Manifest), true
+			p.Manifests = append(p.Manifests, o.Manifest)
+			added[id] = true
 		}
 	}
 }

@@ -15,16 +15,19 @@ const Test = "test"
 
 // Tests returns copies of the test hooks. Like Helm, it sorts them by weight, name and kind.
 func Tests(objects []Object) []object.Manifest {
-	tests := slices.DeleteFunc(slices.Clone(objects), func(o Object) bool { return o.Settings == nil || !o.Settings.On(Test) })
+	isNoTest := func(o Object) bool { return o.Settings == nil || !o.Settings.On(Test) }
+	tests := slices.DeleteFunc(slices.Clone(objects), isNoTest)
 	slices.SortStableFunc(tests, func(a, b Object) int {
 		return cmp.Or(
-			cmp.Compare(a.Settings.weight, b.Settings.weight), cmp.Compare(a.Object.GetName(), b.Object.GetName()),
+			cmp.Compare(a.Settings.weight, b.Settings.weight),
+			cmp.Compare(a.Object.GetName(), b.Object.GetName()),
 			cmp.Compare(helmlib.KindRank(a.Object.GetKind()), helmlib.KindRank(b.Object.GetKind())),
 		)
 	})
 	var manifests []object.Manifest
 	for _, o := range tests {
-		manifests = append(manifests, object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin, Substituted: o.Substituted})
+		copied := object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin, Substituted: o.Substituted}
+		manifests = append(manifests, copied)
 	}
 	return manifests
 }

@@ -40,7 +40,8 @@ func alteredValues(source fs.FS, fetched map[string][]byte, manifests []object.M
 	var problems []error
 	for _, manifest := range manifests {
 		for _, found := range written.altered("", manifest.Object.Object) {
-			problems = append(problems, &object.Error{ID: manifest.ID(), Origin: manifest.Origin, Err: found.explain(manifest)})
+			problem := &object.Error{ID: manifest.ID(), Origin: manifest.Origin, Err: found.explain(manifest)}
+			problems = append(problems, problem)
 		}
 	}
 	return problems

@@ -36,10 +36,17 @@ func gitBase(list entryList, entry string) (component.GitBase, bool) {
 	if runtime.GOOS == "windows" || !strings.Contains(address, "notCloned") {
 		folder = strings.TrimPrefix(folder, "notCloned")
 	}
-	if origin.Repo == "" || strings.HasPrefix(origin.Repo, "file://") || list.kind == fileEntry || list.kind == patchEntry {
+	isRemoteRepository := origin.Repo != "" && !strings.HasPrefix(origin.Repo, "file://")
+	mustBeFile := list.kind == fileEntry || list.kind == patchEntry
+	if !isRemoteRepository || mustBeFile {
 		return component.GitBase{}, false
 	}
-	base := component.GitBase{Repository: origin.Repo, Ref: origin.Ref, Path: path.Clean("./" + folder), Submodules: hasSubmodules(address)}
+	base := component.GitBase{
+		Repository: origin.Repo,
+		Ref:        origin.Ref,
+		Path:       path.Clean("./" + folder),
+		Submodules: hasSubmodules(address),
+	}
 	if rest, ok := strings.CutPrefix(base.Repository, "github.com:"); ok {
 		base.Repository = "git@github.com:" + rest
 	}
@@ -51,7 +58,8 @@ func gitBase(list entryList, entry string) (component.GitBase, bool) {
 	}
 	// Kustomize takes it for a cycle if a base contains a folder that leads to it. So each has its own copy.
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %t", baseName(base, base.Path), base.Submodules))
-	base.Folder, base.Name = fmt.Sprintf("%s/%x", BasesFolder, sum[:8]), baseName(base, base.Path)
+	base.Folder = fmt.Sprintf("%s/%x", BasesFolder, sum[:8])
+	base.Name = baseName(base, base.Path)
 	return base, true
 }
 
@@ -69,8 +77,10 @@ func mayBeFile(entry string) bool {
 	if err != nil {
 		return isAddress(entry)
 	}
-	return isAddress(entry) && !strings.Contains(parsed.Path, "//") && !strings.Contains(parsed.Path+"/", ".git/") &&
-		!strings.Contains(parsed.Path, "/_git/")
+	marksRepository := strings.Contains(parsed.Path, "//") ||
+		strings.Contains(parsed.Path+"/", ".git/") ||
+		strings.Contains(parsed.Path, "/_git/")
+	return isAddress(entry) && !marksRepository
 }
 
 // baseName returns the URL of a file or folder in the repository of a base, without credentials.
@@ -131,16 +141,22 @@ func (b gitBases) urlsFor(text string) string {
 // their paths slashes, so that objects are the same on Windows. root is the folder of the build.
 func (b gitBases) restoreOrigins(root string, built *resource.Resource) error {
 	origin, err := built.GetOrigin()
-	if err == nil && origin != nil && b.restore(root, origin) {
-		if err := built.SetOrigin(origin); err != nil {
-			return err
+	if err == nil && origin != nil {
+		changed := b.restore(root, origin)
+		if changed {
+			if err := built.SetOrigin(origin); err != nil {
+				return err
+			}
 		}
 	}
 	// An annotation that cannot be read comes from the manifest, and stays.
 	steps, _ := built.GetTransformations()
 	restored := false
 	for _, step := range steps {
-		restored = step != nil && b.restore(root, step) || restored
+		if step != nil {
+			changed := b.restore(root, step)
+			restored = restored || changed
+		}
 	}
 	if !restored {
 		return nil
@@ -160,7 +176,9 @@ func (b gitBases) restore(root string, origin *resource.Origin) bool {
 	for _, file := range []*string{&origin.Path, &origin.ConfiguredIn} {
 		folder, inside := treeOf(path.Join(root, *file))
 		if base, found := b[folder]; found {
-			*file, origin.Repo, origin.Ref = inside, publicRepository(base), base.Ref
+			*file = inside
+			origin.Repo = publicRepository(base)
+			origin.Ref = base.Ref
 			return true
 		}
 	}

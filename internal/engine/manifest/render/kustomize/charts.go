@@ -52,7 +52,8 @@ func chartFolder(folder string, k *types.Kustomization, entry types.HelmChart) (
 		home = path.Join(home, entry.Name+"-"+entry.Version)
 	}
 	at := path.Join(folder, home, entry.Name)
-	return at, entry.Name != "" && !path.IsAbs(home) && fs.ValidPath(at) && !leavesBase(folder, path.Join(home, entry.Name))
+	isInSource := !path.IsAbs(home) && fs.ValidPath(at)
+	return at, entry.Name != "" && isInSource && !leavesBase(folder, path.Join(home, entry.Name))
 }
 
 // inflate replaces the helmCharts of a kustomization file by a resource with their objects.
@@ -135,7 +136,8 @@ func (s *survey) chart(folder string, k *types.Kustomization, entry types.HelmCh
 	}
 	// Two releases of one chart must not share their passwords.
 	scope := path.Join("helmCharts", in.Release.Namespace, in.Release.Name, entry.Name) + "#"
-	in.Generated, in.Unlike = rescoped(s.in.Generated, scope, ""), rescoped(s.in.Unlike, scope, "")
+	in.Generated = rescoped(s.in.Generated, scope, "")
+	in.Unlike = rescoped(s.in.Unlike, scope, "")
 	src := s.src
 	src.Path = in.Files.Path
 	pass, err := helm.RenderPass(s.remotes.ctx, s.cache, in, src, s.charts.clock)
@@ -151,7 +153,10 @@ func (s *survey) chart(folder string, k *types.Kustomization, entry types.HelmCh
 		s.charts.crds[crd.ID()] = true
 	}
 	for _, t := range pass.Objects {
-		if t.Settings == nil || !entry.SkipHooks && (!entry.SkipTests || !t.Settings.On(hook.Test)) {
+		isHook := t.Settings != nil
+		isTest := isHook && t.Settings.On(hook.Test)
+		skipped := (isHook && entry.SkipHooks) || (isTest && entry.SkipTests)
+		if !skipped {
 			manifests = append(manifests, t.Manifest)
 		}
 	}
@@ -180,7 +185,8 @@ func (s *survey) asResource(manifests []object.Manifest) ([]byte, error) {
 		if annotations, _, _ := unstructured.NestedFieldNoCopy(content, "metadata", "annotations"); annotations == nil {
 			unstructured.RemoveNestedField(content, "metadata", "annotations")
 		}
-		if unstructured.SetNestedField(content, "true", "metadata", "annotations", konfig.HelmGeneratedAnnotation) != nil {
+		err := unstructured.SetNestedField(content, "true", "metadata", "annotations", konfig.HelmGeneratedAnnotation)
+		if err != nil {
 			return nil, fmt.Errorf("%s: metadata.annotations is not a map", manifest.ID())
 		}
 		document, err := yaml.Marshal(content)

@@ -30,7 +30,8 @@ func (s *survey) findEncrypted(folder string, k *types.Kustomization) {
 func (s *survey) refuseCiphertext(manifests []object.Manifest) (problems []error) {
 	for _, manifest := range manifests {
 		for _, file := range s.encryptedEnvs.In(manifest.Object) {
-			problems = append(problems, &object.Error{ID: manifest.ID(), Origin: manifest.Origin, Err: spec.EncryptedError("the file " + file)})
+			err := spec.EncryptedError("the file " + file)
+			problems = append(problems, &object.Error{ID: manifest.ID(), Origin: manifest.Origin, Err: err})
 		}
 	}
 	return problems

@@ -36,7 +36,8 @@ type entryList struct {
 func entriesOf(k *types.Kustomization) []entryList {
 	var patches, replacements, generated, strategic, values []string
 	for _, chart := range k.HelmCharts {
-		values = append(append(values, chart.ValuesFile), chart.AdditionalValuesFiles...)
+		values = append(values, chart.ValuesFile)
+		values = append(values, chart.AdditionalValuesFiles...)
 	}
 	for _, patch := range append(slices.Clone(k.Patches), k.PatchesJson6902...) {
 		patches = append(patches, patch.Path)
@@ -103,7 +104,7 @@ var userAtHost = regexp.MustCompile(`^[a-z][a-z0-9-]*@`)
 // take precedence over repositories, because the name of a file may look like the address of a
 // user.
 func isRemote(fsys fs.FS, entry, target string) bool {
-	return isAddress(entry) || isRepository(entry) && !tree.Exists(fsys, target)
+	return isAddress(entry) || (isRepository(entry) && !tree.Exists(fsys, target))
 }
 
 func isAddress(entry string) bool {

@@ -54,7 +54,10 @@ func kustomizeError(seen *survey, err error) error {
 	for _, noise := range kustomizeNoise {
 		text = noise.pattern.ReplaceAllString(text, noise.replacement)
 	}
-	text = seen.remotes.addressesFor(namesOfTemplates(seen.src, strings.TrimSpace(spec.Shorten(seen.bases.urlsFor(text)))))
+	text = seen.bases.urlsFor(text)
+	text = strings.TrimSpace(spec.Shorten(text))
+	text = namesOfTemplates(seen.src, text)
+	text = seen.remotes.addressesFor(text)
 	return &object.Error{Origin: seen.root(), Err: errors.New(text)}
 }
 
@@ -136,7 +139,8 @@ func namesOfTemplates(src tree.Tree, text string) string {
 	}
 	for name, source := range src.Evaluated.Renamed() {
 		if base := path.Base(name); strings.Contains(text, base) {
-			text = regexp.MustCompile(`\b`+regexp.QuoteMeta(base)+`\b`).ReplaceAllLiteralString(text, path.Base(source))
+			wholeWord := regexp.MustCompile(`\b` + regexp.QuoteMeta(base) + `\b`)
+			text = wholeWord.ReplaceAllLiteralString(text, path.Base(source))
 		}
 	}
 	return text

@@ -42,7 +42,9 @@ func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree
 }
 
 // kustomizationPass builds a kustomization once. clock is the time for its charts; zero for now.
-func kustomizationPass(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree, clock time.Time) (*survey, *spec.Output, error) {
+func kustomizationPass(
+	ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree, clock time.Time,
+) (*survey, *spec.Output, error) {
 	seen := newSurvey(ctx, cache, in, src, clock)
 	manifests, err := buildObjects(ctx, seen)
 	if err != nil && len(manifests) == 0 {
@@ -54,7 +56,8 @@ func kustomizationPass(ctx context.Context, cache *helm.Cache, in spec.Input, sr
 		return seen, out, errors.Join(err, invalid)
 	}
 	manifests, problems := spec.Finish(ctx, in, manifests, incomplete)
-	return seen, &spec.Output{Manifests: manifests, Unused: seen.notes}, errors.Join(append([]error{err}, problems...)...)
+	out := &spec.Output{Manifests: manifests, Unused: seen.notes}
+	return seen, out, errors.Join(append([]error{err}, problems...)...)
 }
 
 // buildObjects returns the objects of a kustomization as kustomize prints them, without those that
@@ -107,7 +110,8 @@ func runKustomize(ctx context.Context, src tree.Tree, fetched map[string][]byte)
 func build(options *krusty.Options, files filesys.FileSystem, folder string) (result resmap.ResMap, err error) {
 	defer func() {
 		if reason := recover(); reason != nil {
-			result, err = nil, fmt.Errorf("kustomize crashed on these files: %v", reason)
+			result = nil
+			err = fmt.Errorf("kustomize crashed on these files: %v", reason)
 		}
 	}()
 	return krusty.MakeKustomizer(options).Run(files, folder)
@@ -119,7 +123,12 @@ func resourcesOf(seen *survey, result resmap.ResMap) ([]object.Manifest, []error
 	var manifests []object.Manifest
 	var problems []error
 	for _, resource := range result.Resources() {
-		id := object.ID{Group: resource.GetGvk().Group, Kind: resource.GetKind(), Namespace: resource.GetNamespace(), Name: resource.GetName()}
+		id := object.ID{
+			Group:     resource.GetGvk().Group,
+			Kind:      resource.GetKind(),
+			Namespace: resource.GetNamespace(),
+			Name:      resource.GetName(),
+		}
 		where := seen.origin(id)
 		if err := seen.bases.restoreOrigins(seen.src.Root(), resource); err != nil {
 			problems = append(problems, &object.Error{ID: id, Origin: where, Err: err})

@@ -27,8 +27,14 @@ func Needs(source fs.FS, folder string) (component.SourceNeeds, error) {
 }
 
 // NeedsOfOutlines is like [Needs], but for a folder of templates. It takes their files and [template.Outlines].
-func NeedsOfOutlines(source fs.FS, folder string, files []string, outlines map[string][]byte) (component.SourceNeeds, error) {
-	n := needs{files: source, outlines: outlines, SourceNeeds: component.SourceNeeds{Folders: []string{folder}, Files: files}}
+func NeedsOfOutlines(
+	source fs.FS, folder string, files []string, outlines map[string][]byte,
+) (component.SourceNeeds, error) {
+	n := needs{
+		files:       source,
+		outlines:    outlines,
+		SourceNeeds: component.SourceNeeds{Folders: []string{folder}, Files: files},
+	}
 	err := n.outline(folder)
 	return n.SourceNeeds, err
 }
@@ -83,7 +89,8 @@ func (n *needs) kustomization(folder string) error {
 	if err := object.CheckAliases(text); err != nil {
 		return &object.Error{Origin: object.Origin{File: file}, Err: err}
 	}
-	if k := new(types.Kustomization); k.Unmarshal(text) == nil {
+	k := new(types.Kustomization)
+	if err := k.Unmarshal(text); err == nil {
 		k.FixKustomization()
 		problems = append(problems, n.entries(folder, k))
 	}
@@ -124,7 +131,8 @@ func (n *needs) listed(folder string, list entryList, entry string) error {
 		return nil
 	}
 	known := len(n.Files)
-	if err := n.entry(target); err != nil || list.kind != pluginEntry {
+	err := n.entry(target)
+	if err != nil || list.kind != pluginEntry {
 		return err
 	}
 	var problems []error
@@ -193,7 +201,8 @@ func (n *needs) chart(at string, entry types.HelmChart) error {
 		if entry.Devel && entry.Version == "" {
 			entry.Version = ">0.0.0-0"
 		}
-		n.Remote = append(n.Remote, component.RemoteChart{Folder: at, Repository: entry.Repo, Name: entry.Name, Version: entry.Version})
+		remote := component.RemoteChart{Folder: at, Repository: entry.Repo, Name: entry.Name, Version: entry.Version}
+		n.Remote = append(n.Remote, remote)
 	}
 	return nil
 }

@@ -34,10 +34,11 @@ type remotes struct {
 func (s *survey) remote(folder, file string, list entryList, entry string) {
 	base, isBase := gitBase(list, entry)
 	var err error
-	switch allowed := s.in.Fetch != nil; {
+	allowed := s.in.Fetch != nil
+	switch {
 	case allowed && isBase && tree.KustomizationFile(s.src.FS, path.Join(base.Folder, base.Path)) != "":
 		err = s.base(folder, file, entry, base)
-	case !mayBeFile(entry) || isBase && base.OrFile == "":
+	case !mayBeFile(entry) || (isBase && base.OrFile == ""):
 		err = s.missingBase(list, entry, isBase)
 	case !allowed:
 		err = fmt.Errorf("%w, or set allow_remote_bases = true", onNetwork(list.field, entry))
@@ -107,7 +108,8 @@ func (s *survey) fetchInto(folder, file, entry string) error {
 	if err := s.rename(file, entry, path.Base(name)); err != nil {
 		return err
 	}
-	s.remotes.files[name], s.remotes.addresses[name] = text, withoutSecrets(entry)
+	s.remotes.files[name] = text
+	s.remotes.addresses[name] = withoutSecrets(entry)
 	found, err := object.Decode(object.Origin{File: withoutSecrets(entry)}, tree.QuoteWords(text))
 	s.problems = append(s.problems, object.Problems(err)...)
 	for _, manifest := range found {

@@ -60,7 +60,8 @@ func newSurvey(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.T
 	s.src.URLOf = s.bases.nameOf
 	s.remotes = remotes{ctx: ctx, files: map[string][]byte{}, addresses: map[string]string{}}
 	s.charts = charts{namespaces: map[string]string{}, crds: map[object.ID]bool{}, clock: clock}
-	s.charts.Repeatable, s.charts.Generated = true, rescoped(in.Generated, "", "")
+	s.charts.Repeatable = true
+	s.charts.Generated = rescoped(in.Generated, "", "")
 	s.encryptedEnvs = object.EncryptedFiles{}
 	s.encryptedFiles = object.EncryptedFiles{}
 	s.folder(src.Root())
@@ -99,8 +100,9 @@ func (s *survey) folder(folder string) {
 	}
 	var k types.Kustomization
 	if err := k.Unmarshal(text); err != nil {
-		text := strings.ReplaceAll(object.WithTypingAdvice(err, text).Error(), "json: ", "")
-		s.refuse(file, errors.New(spec.Shorten(wrongType.ReplaceAllString(text, "$2 must be a $3, not a $1"))))
+		message := strings.ReplaceAll(object.WithTypingAdvice(err, text).Error(), "json: ", "")
+		message = wrongType.ReplaceAllString(message, "$2 must be a $3, not a $1")
+		s.refuse(file, errors.New(spec.Shorten(message)))
 		return
 	}
 	k.FixKustomization()
@@ -164,7 +166,8 @@ func (s *survey) entry(folder, file string, list entryList, entry string) {
 
 // widerSource returns advice on how to include a target above the root of the source.
 func widerSource(src tree.Tree, target string) string {
-	directory, folder := path.Clean(filepath.ToSlash(src.Directory)), src.Root()
+	directory := path.Clean(filepath.ToSlash(src.Directory))
+	folder := src.Root()
 	for step := range strings.SplitSeq(target, "/") {
 		if step != ".." {
 			break
@@ -201,11 +204,13 @@ func (s *survey) content(file, target string, list entryList, entry string) {
 		s.refuse(file, fmt.Errorf("%s: %q is a file, not the folder of a component", list.field, entry))
 		return
 	}
-	if text, err := s.readFile(target); err == nil && list.field != generatorFields && !bytes.Equal(text, object.UTF8(text)) {
+	raw, err := s.readFile(target)
+	if err == nil && list.field != generatorFields && !bytes.Equal(raw, object.UTF8(raw)) {
 		// Kustomize splits documents before it decodes them. Files of generators keep their bytes.
-		s.remotes.files[target] = object.UTF8(text)
+		s.remotes.files[target] = object.UTF8(raw)
 	}
-	if s.visited[target] || list.kind != manifestEntry && list.kind != pluginEntry {
+	hasManifests := list.kind == manifestEntry || list.kind == pluginEntry
+	if s.visited[target] || !hasManifests {
 		return
 	}
 	s.visited[target] = true
@@ -243,10 +248,12 @@ func (s *survey) pluginSettings(file string, text []byte) {
 
 func (s *survey) pluginSetting(file string, manifest object.Manifest) {
 	for _, entry := range pluginPaths("", manifest.Object.Object) {
-		switch name := withoutKey(entry); {
+		name := withoutKey(entry)
+		mayBeOtherFile := strings.Contains(name, "..") || strings.HasPrefix(path.Clean(name), sourceRoot)
+		switch {
 		case isAddress(entry) || isAddress(name):
 			s.refuse(file, onNetwork(manifest.ID(), entry))
-		case leavesBase(s.plugging, name) && (strings.Contains(name, "..") || strings.HasPrefix(path.Clean(name), sourceRoot)):
+		case leavesBase(s.plugging, name) && mayBeOtherFile:
 			// Other absolute paths are those of fields.
 			s.refuse(file, outsideBase(manifest.ID(), entry))
 		}
@@ -267,10 +274,12 @@ func onNetwork(of any, entry string) error {
 func (s *survey) generated(file string, k *types.Kustomization) {
 	where := s.src.Origin(file)
 	for _, args := range k.ConfigMapGenerator {
-		s.written = append(s.written, writtenObject{object.ID{Kind: "ConfigMap", Namespace: args.Namespace, Name: args.Name}, where})
+		id := object.ID{Kind: "ConfigMap", Namespace: args.Namespace, Name: args.Name}
+		s.written = append(s.written, writtenObject{id, where})
 	}
 	for _, args := range k.SecretGenerator {
-		s.written = append(s.written, writtenObject{object.ID{Kind: "Secret", Namespace: args.Namespace, Name: args.Name}, where})
+		id := object.ID{Kind: "Secret", Namespace: args.Namespace, Name: args.Name}
+		s.written = append(s.written, writtenObject{id, where})
 	}
 }
 
@@ -282,7 +291,8 @@ func (s *survey) envFiles(folder string, k *types.Kustomization) {
 	for _, args := range generatorArgs(k) {
 		for _, entry := range args.EnvSources {
 			file := path.Join(folder, entry)
-			if text, err := s.readFile(file); err == nil && !bytes.Contains(text, []byte("\n")) && hiddenVariable.Match(text) {
+			text, err := s.readFile(file)
+			if err == nil && !bytes.Contains(text, []byte("\n")) && hiddenVariable.Match(text) {
 				s.refuse(file, errors.New("its lines end in CR, so kustomize would read only the first variable. Save the file with LF or CRLF"))
 			}
 		}

@@ -85,7 +85,8 @@ func decodeOptional(in spec.Input, src tree.Tree, file string) ([]object.Manifes
 		_, invalid := spec.Normalise(in, []object.Manifest{{Object: manifest.Object.DeepCopy()}})
 		problems = append(problems, invalid...)
 	}
-	problems = append(problems, object.Problems((&spec.Output{Manifests: slices.Clone(found)}).RemoveUnevaluated())...)
+	copied := &spec.Output{Manifests: slices.Clone(found)}
+	problems = append(problems, object.Problems(copied.RemoveUnevaluated())...)
 	switch {
 	case len(problems) == 0:
 		return found, nil

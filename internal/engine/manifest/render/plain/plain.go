@@ -64,13 +64,17 @@ func Render(ctx context.Context, in spec.Input, src tree.Tree) (*spec.Output, er
 // whose manifests are no such files.
 func misspelledKustomizations(src tree.Tree, names []string) (notes []string) {
 	for _, file := range names {
-		base, known := path.Base(file), konfig.RecognizedKustomizationFileNames()
-		if slices.Contains(known, base) || !slices.ContainsFunc(known, func(name string) bool { return strings.EqualFold(name, base) }) {
+		base := path.Base(file)
+		known := konfig.RecognizedKustomizationFileNames()
+		equalIgnoringCase := func(name string) bool { return strings.EqualFold(name, base) }
+		isMisspelled := !slices.Contains(known, base) && slices.ContainsFunc(known, equalIgnoringCase)
+		if !isMisspelled {
 			continue
 		}
 		text, _ := fs.ReadFile(src.FS, file) // The rendering has reported a file that it cannot read.
 		found, _ := src.Decode(file, text)
-		if !slices.ContainsFunc(found, func(m object.Manifest) bool { return m.ID().Group != "kustomize.config.k8s.io" }) {
+		isClusterObject := func(m object.Manifest) bool { return m.ID().Group != "kustomize.config.k8s.io" }
+		if !slices.ContainsFunc(found, isClusterObject) {
 			notes = append(notes, src.Origin(file).File+" is not used as a kustomization, so its folder is deployed as plain files. "+
 				"To use it, rename it to kustomization.yaml.")
 		}
@@ -91,7 +95,8 @@ func withoutManifests(src tree.Tree, notes []string) error {
 func isPartOfChart(src tree.Tree, names []string, file string) bool {
 	for folder := path.Dir(file); folder != "."; folder = path.Dir(folder) {
 		chart := path.Join(folder, "Chart.yaml")
-		if _, found := slices.BinarySearch(names, chart); found && chart != file && !isOptional(src, chart) {
+		_, found := slices.BinarySearch(names, chart)
+		if found && chart != file && !isOptional(src, chart) {
 			return true
 		}
 	}
@@ -125,5 +130,5 @@ func nestedFolders(src tree.Tree, names []string) error {
 // mayBeEmpty reports whether it is valid that files contain no objects. Templates may omit all
 // objects on purpose. If some templates have failed, there already is an error.
 func mayBeEmpty(src tree.Tree, files []string) bool {
-	return src.Incomplete || src.Evaluated != nil && slices.ContainsFunc(files, src.Evaluated.Evaluated)
+	return src.Incomplete || (src.Evaluated != nil && slices.ContainsFunc(files, src.Evaluated.Evaluated))
 }

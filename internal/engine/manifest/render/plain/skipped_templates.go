@@ -20,14 +20,17 @@ var (
 // SkippedTemplates returns a note for each manifest such as web.yaml.tpl in a folder of plain YAML that lacks
 // the settings file. It takes the whole source, because the selection of files can leave such files out.
 func SkippedTemplates(src tree.Tree) (notes []string) {
-	if src.Inline || src.IsFile() || src.IsChart() || tree.KustomizationFile(src.FS, src.Root()) != "" ||
-		tree.Exists(src.FS, path.Join(src.Root(), template.ConfigFile)) {
+	if src.Inline || src.IsFile() || src.IsChart() || tree.KustomizationFile(src.FS, src.Root()) != "" {
+		return nil
+	}
+	if tree.Exists(src.FS, path.Join(src.Root(), template.ConfigFile)) {
 		return nil
 	}
 	// The rendering reports files that it needs and cannot read.
 	names, _ := src.VisibleFiles(func(name string, _ fs.DirEntry) bool { return templateName.MatchString(name) })
 	for _, name := range names {
-		if text, _ := fs.ReadFile(src.FS, name); manifestLine.Match(text) && !mayInclude(src, name) {
+		text, _ := fs.ReadFile(src.FS, name)
+		if manifestLine.Match(text) && !mayInclude(src, name) {
 			notes = append(notes, fmt.Sprintf("%s is not deployed. To deploy it, add the file %s with the line \"templateSuffix: %s\". "+
 				"Terragrunt copies that file only if include_in_copy names it.", name, path.Join(src.Root(), template.ConfigFile), path.Ext(name)))
 		}

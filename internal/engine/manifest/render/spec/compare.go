@@ -30,8 +30,10 @@ func (out *Output) IDs() map[object.ID]bool {
 func Differences(out, other *Output) map[object.ID][]string {
 	found := map[object.ID][]string{}
 	for _, pair := range counterparts(out, other) {
-		if pointers := jsonvalue.Differences(pair[0].Object.Object, pair[1].Object.Object); len(pointers) > 0 {
-			found[pair[0].ID()] = jsonvalue.Union(found[pair[0].ID()], pointers)
+		pointers := jsonvalue.Differences(pair[0].Object.Object, pair[1].Object.Object)
+		if len(pointers) > 0 {
+			id := pair[0].ID()
+			found[id] = jsonvalue.Union(found[id], pointers)
 		}
 	}
 	return found
@@ -52,7 +54,8 @@ func ContentDifferences(out, other *Output) map[object.ID][]string {
 // IsIdentity reports whether an object would be invalid without the field at a pointer. Secrets in
 // these fields are found by value.
 func IsIdentity(pointer string) bool {
-	return slices.Contains([]string{"", "/metadata", "/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"}, pointer)
+	identity := []string{"", "/metadata", "/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"}
+	return slices.Contains(identity, pointer)
 }
 
 // counterparts returns each object of a rendering with the same object of another rendering, if that

@@ -72,7 +72,8 @@ func (t Tree) Locate(problem *object.Error, file string) *object.Error {
 	if t.Evaluated == nil || !t.Evaluated.Evaluated(file) {
 		return problem
 	}
-	where, message := problem.Origin, problem.Err.Error()
+	where := problem.Origin
+	message := problem.Err.Error()
 	where.Line = t.Evaluated.Line(file, where.Line)
 	match := lineNumber.FindStringSubmatchIndex(message)
 	if match == nil {

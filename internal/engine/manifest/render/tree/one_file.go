@@ -18,7 +18,8 @@ func (t Tree) IsFile() bool { return Exists(t.FS, t.Root()) }
 // whatever its name ends in.
 func (t Tree) OneFile() (Tree, error) {
 	file := t.Root()
-	if name := path.Base(file); name == "Chart.yaml" || slices.Contains(konfig.RecognizedKustomizationFileNames(), name) {
+	name := path.Base(file)
+	if name == "Chart.yaml" || slices.Contains(konfig.RecognizedKustomizationFileNames(), name) {
 		return t, fmt.Errorf("%q is not a manifest. To deploy a chart or a kustomization, name the folder that contains this file", file)
 	}
 	text, err := fs.ReadFile(t.FS, file)

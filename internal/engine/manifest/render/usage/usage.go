@@ -56,7 +56,12 @@ type Usage struct {
 
 // New returns the usage of no templates.
 func New() *Usage {
-	return &Usage{flows: map[variable][]variable{}, reads: map[variable]map[string]bool{}, whole: map[variable]bool{}, quoted: map[string]bool{}}
+	return &Usage{
+		flows:  map[variable][]variable{},
+		reads:  map[variable]map[string]bool{},
+		whole:  map[variable]bool{},
+		quoted: map[string]bool{},
+	}
 }
 
 // Add reads the templates of a text. It ignores a text that is no valid template, which cannot use anything.
@@ -90,7 +95,7 @@ func (u *Usage) MayUse(path []string, key string) bool {
 		// Libraries look up paths in all values, so that alone says nothing about a key.
 		return u.mayCompute(key) && u.IsUsedWhole(path)
 	}
-	return u.IsUsedWhole(path) || u.computesPaths && u.mayCompute(key)
+	return u.IsUsedWhole(path) || (u.computesPaths && u.mayCompute(key))
 }
 
 // Reads reports whether a template may read a key of the map at a path by its name.

@@ -30,7 +30,9 @@ func (s scope) node(node parse.Node) {
 			}
 		}
 	case *parse.ActionNode:
-		if value := s.pipe(n.Pipe); len(n.Pipe.Decl) == 0 {
+		value := s.pipe(n.Pipe)
+		isPrinted := len(n.Pipe.Decl) == 0
+		if isPrinted {
 			s.consume(value)
 		}
 	case *parse.TemplateNode:

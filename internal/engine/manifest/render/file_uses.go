@@ -36,7 +36,8 @@ type FileUses struct {
 func UsesOf(in spec.Input) *FileUses {
 	src := tree.New(in.Files)
 	folder, err := src.Folder()
-	u := &FileUses{files: src.FS, oneFile: src.IsFile(), templates: err == nil && !src.IsChart() && hasTemplates(in, folder)}
+	templates := err == nil && !src.IsChart() && hasTemplates(in, folder)
+	u := &FileUses{files: src.FS, oneFile: src.IsFile(), templates: templates}
 	err = fs.WalkDir(src.FS, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
@@ -61,7 +62,9 @@ var (
 func (u *FileUses) examine(name string) error {
 	inner, inChart := u.inChart(name)
 	isKustomization := !inChart && u.isKustomization(name)
-	if inChart && !helm.IsParsed(inner) || !inChart && !isKustomization && !u.templates {
+	isChartContent := inChart && !helm.IsParsed(inner)
+	isPlainFile := !inChart && !isKustomization && !u.templates
+	if isChartContent || isPlainFile {
 		return nil
 	}
 	text, err := fs.ReadFile(u.files, name)
@@ -69,12 +72,15 @@ func (u *FileUses) examine(name string) error {
 		return err
 	}
 	if inChart {
-		u.anyOfChart = !u.addCalls(chartFileCall, text) || u.anyOfChart
+		known := u.addCalls(chartFileCall, text)
+		u.anyOfChart = u.anyOfChart || !known
 	} else if u.templates {
-		u.anyFile = !u.addCalls(readFileCall, text) || u.anyFile
+		known := u.addCalls(readFileCall, text)
+		u.anyFile = u.anyFile || !known
 	}
 	if isKustomization {
-		u.anyFile = !u.addGenerators(path.Dir(name), text) || u.anyFile
+		known := u.addGenerators(path.Dir(name), text)
+		u.anyFile = u.anyFile || !known
 	}
 	return nil
 }
@@ -126,16 +132,20 @@ func (u *FileUses) IsOnlyParsed(name string) bool {
 		return true
 	}
 	suffix := path.Ext(name)
-	return u.templates && (suffix == ".tpl" || suffix == template.IgnoreFile || object.IsManifestFile(strings.TrimSuffix(name, suffix)))
+	isHelperOrIgnoreFile := suffix == ".tpl" || suffix == template.IgnoreFile
+	isManifestWithSuffix := object.IsManifestFile(strings.TrimSuffix(name, suffix))
+	return u.templates && (isHelperOrIgnoreFile || isManifestWithSuffix)
 }
 
 // becomes reports whether kustomize may find a file under another path, because templates lose their suffix.
 func (u *FileUses) becomes(name, output string) bool {
-	return name == output || u.templates && strings.HasPrefix(name, output)
+	return name == output || (u.templates && strings.HasPrefix(name, output))
 }
 
 func (u *FileUses) isKustomization(name string) bool {
-	return slices.ContainsFunc(konfig.RecognizedKustomizationFileNames(), func(output string) bool { return u.becomes(path.Base(name), output) })
+	return slices.ContainsFunc(konfig.RecognizedKustomizationFileNames(), func(output string) bool {
+		return u.becomes(path.Base(name), output)
+	})
 }
 
 // inChart returns the path of a file inside the outermost chart that contains it.

@@ -19,7 +19,10 @@ func (r *Renderer) NeedsHelm4(ctx context.Context, in spec.Input, failure error)
 	in.Helm.Version = 4
 	in.ForComparison = true
 	_, err := r.Render(ctx, in)
-	return err == nil || unknownFunction.MatchString(failure.Error()) && !unknownFunction.MatchString(err.Error())
+	if err == nil {
+		return true
+	}
+	return unknownFunction.MatchString(failure.Error()) && !unknownFunction.MatchString(err.Error())
 }
 
 var unknownFunction = regexp.MustCompile(`function "\w+" not defined`)

@@ -13,15 +13,17 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Assign returns a copy of values with one assignment applied. Only the whole numbers that charts
+// Assign returns a copy of values with one assignment applied, like Helm's --set. Only the whole numbers that charts
 // see as integers become an int64. Errors never quote the value.
 func Assign(values map[string]any, a component.Assignment) (map[string]any, error) {
 	assigned := jsonvalue.Map(values, func(leaf any) any { return leaf }).(map[string]any)
+
 	parse := strvals.ParseInto
 	switch a.Type {
 	case component.AssignString:
 		parse = strvals.ParseIntoString
 	case component.AssignLiteral:
+		// The value is YAML, and the name is one key instead of a path. So Helm's parser is not involved.
 		var entry struct {
 			Value any `json:"Value"`
 		}
@@ -31,6 +33,8 @@ func Assign(values map[string]any, a component.Assignment) (map[string]any, erro
 		assigned[a.Name] = entry.Value
 		return assigned, nil
 	}
+
+	// Try the name with a harmless value first, to tell its mistakes from those of the value.
 	if alone, err := strvals.Parse(a.Name + "=value"); err != nil || len(alone) == 0 {
 		return nil, fmt.Errorf(`%s: the name is not a valid path. Write it like image.tag or hosts[0].name, `+
 			`and escape a dot in a key as in "example\\.com"`, a)
@@ -44,6 +48,7 @@ func Assign(values map[string]any, a component.Assignment) (map[string]any, erro
 // whyUnassigned explains why an assignment fails. Helm's own message can quote parts of the value.
 func whyUnassigned(a component.Assignment) error {
 	if _, err := strvals.Parse(a.Name + "=" + a.Value); err == nil {
+		// The assignment works on empty values, so it conflicts with the earlier ones.
 		return errors.New("the path expects a map or a list where earlier values have something else. Correct the path, or those values")
 	}
 	if strings.HasPrefix(a.Value, "{") {
@@ -55,6 +60,7 @@ func whyUnassigned(a component.Assignment) error {
 // chartValues returns a copy of the values with the types that a chart gets from Helm.
 func chartValues(in spec.Input) map[string]any {
 	values := Values(in.Values)
+	// Values has turned all numbers into floats, but Helm keeps those from --set as integers.
 	for _, pointer := range in.Helm.Integers {
 		if number, ok := jsonvalue.ValueAt(in.Values, pointer); ok {
 			jsonvalue.SetValueAt(values, pointer, number)

@@ -20,6 +20,8 @@ type hashedFiles struct {
 	digest digest
 }
 
+// digestOf returns the digest of the names and contents of files. It only hashes them if they differ from the last
+// ones.
 func (h *hashedFiles) digestOf(files []helmlib.File) digest {
 	sameFile := func(a, b helmlib.File) bool { return a.Name == b.Name && bytes.Equal(a.Data, b.Data) }
 	if !slices.EqualFunc(files, h.files, sameFile) {
@@ -41,6 +43,8 @@ func digestOfValue(value any) digest {
 	return digest(sum.Sum(nil))
 }
 
+// hashValue writes a value to a hash. Each part begins with its type, and with its length if that varies, so that no
+// two values give the same bytes.
 func hashValue(sum hash.Hash, value any) {
 	switch v := value.(type) {
 	case map[string]any:

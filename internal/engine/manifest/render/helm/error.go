@@ -22,8 +22,10 @@ func (r *release) templateError(err error) error {
 		"<nil>", "nothing",
 		"reflect.Value.Interface", "value",
 	).Replace(spec.Shorten(err.Error()))
+
 	match := templateOf.FindStringSubmatch(text)
 	if match == nil || !strings.Contains(match[1], "/") {
+		// The message names no file. Helm's paths begin with the chart's folder, as in shop/templates/web.yaml.
 		return errors.New(text)
 	}
 	return &object.Error{Origin: r.src.Origin(chartPath(r.src, match[1])), Err: errors.New(text)}

@@ -15,10 +15,11 @@ type evaluation struct {
 	observed observations
 	// output has the text of each template. Most are equal in all evaluations, and take memory only once.
 	output map[string]unique.Handle[string]
-	// showsProbe means that the probe may have changed the output or the error.
-	showsProbe bool
-	// drew is the session if that has generated a new value, and otherwise nil.
-	drew *generate.Session
+	// probeInterfered means that the probe, which wraps .Capabilities to note the API versions that templates ask for,
+	// may have changed the output or the error.
+	probeInterfered bool
+	// sessionWithNewValues is nil unless a template has generated a value, such as a password, that was not stored.
+	sessionWithNewValues *generate.Session
 }
 
 // texts returns the text of each template.
@@ -33,28 +34,36 @@ func (e *evaluation) texts() map[string]string {
 // generated returns the stored values together with the new ones; nil if there are none.
 func (e *evaluation) generated(stored component.Generated) component.Generated {
 	switch {
-	case e.drew != nil:
-		return e.drew.Values()
+	case e.sessionWithNewValues != nil:
+		return e.sessionWithNewValues.Values()
 	case len(stored) == 0:
 		return nil
 	}
 	return maps.Clone(stored)
 }
 
-// execute evaluates the templates until the result counts.
-func (r *release) execute(now time.Time) (*evaluation, error) {
+// evaluateWithRetries evaluates the templates, and repeats that with other settings if the result cannot be trusted.
+//
+// The order of the cases matters. The first two may be the cause of an error, so they come before it. The moved
+// calls are only known after an evaluation has run to its end.
+func (r *release) evaluateWithRetries(now time.Time) (*evaluation, error) {
 	for {
 		e, err := r.reuseOrEvaluate(now)
-		r.noteAPIs(e.observed.asked)
+		r.noteAPIs(e.observed.askedAPIs)
+
 		switch {
-		case e.showsProbe:
+		case e.probeInterfered:
+			// For example, the chart prints all of .Capabilities. It gets Helm's own from now on.
 			r.withoutProbe = true
 		case e.observed.usesGenerated && r.templates.watchOnly:
-			r.templates = r.chart.generating()
+			// The chart seemed to generate nothing, but has put such a call together for tpl. The fast form of its
+			// templates cannot find the stored value of that call.
+			r.templates = r.chart.generatingTemplates()
 		case err != nil:
 			return nil, r.templateError(r.originalError(err))
-		case e.drew != nil && e.drew.Former() != nil:
-			r.former = e.drew.Former()
+		case e.sessionWithNewValues != nil && e.sessionWithNewValues.Former() != nil:
+			// A new version of the chart has moved a call, such as that for a password. Repeat with its stored value.
+			r.formerIdentities = e.sessionWithNewValues.Former()
 		default:
 			return e, nil
 		}
@@ -73,8 +82,10 @@ func (r *release) reuseOrEvaluate(now time.Time) (*evaluation, error) {
 			return e, nil
 		}
 	}
+
 	e, err := r.evaluate(now)
-	if err == nil && e.drew == nil {
+	if err == nil && e.sessionWithNewValues == nil {
+		// The new evaluation comes first, and the oldest is dropped if the cache is full.
 		r.chart.evaluations = slices.Insert(cached[:min(len(cached), cachedEvaluations-1)], 0, e)
 	}
 	return e, err
@@ -82,25 +93,30 @@ func (r *release) reuseOrEvaluate(now time.Time) (*evaluation, error) {
 
 // evaluate runs the templates once. If they fail, it also returns what they have observed until then.
 func (r *release) evaluate(now time.Time) (*evaluation, error) {
-	session := generate.NewSession(r.in.Generated, now, slices.Collect(maps.Keys(r.templates.texts)), r.former)
+	// The session answers calls such as randAlphaNum with stored values, or generates new ones.
+	session := generate.NewSession(r.in.Generated, now, slices.Collect(maps.Keys(r.templates.texts)), r.formerIdentities)
 	session.Avoid(r.in.Unlike)
-	if r.compared {
+	if r.onlyCompared {
+		// The values of this pass are never stored, so it need not spend time on new RSA keys.
 		session.ShareKeys()
 	}
+
 	e := &evaluation{observed: observationsOf(r), output: map[string]unique.Handle[string]{}}
 	cluster := lookupProvider{lookup: e.observed.watch(r.in.Lookup)}
 	if r.templates.texts != nil {
+		// The templates are rewritten, and reach the session through the function lookup.
 		cluster.helpers = r.cache.helpers(session, r.templates.watchOnly)
 	}
-	texts, seen, err := r.probe(cluster)
+
+	texts, seen, err := r.evaluateWithProbe(cluster)
 	for name, text := range texts {
 		e.output[name] = unique.Make(text)
 	}
-	e.showsProbe = seen.Repeat
-	e.observed.asked = component.AskedAPIs{Names: seen.Names, All: seen.All}
+	e.probeInterfered = seen.Repeat
+	e.observed.askedAPIs = component.AskedAPIs{Names: seen.Names, All: seen.All}
 	e.observed.usesGenerated = session.Asked()
 	if session.Drew() {
-		e.drew = session
+		e.sessionWithNewValues = session
 	}
 	return e, err
 }

@@ -38,7 +38,7 @@ func mustExecute(t *testing.T, cache *Cache, in spec.Input) *evaluation {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, err := r.execute(time.Now())
+	e, err := r.evaluateWithRetries(time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

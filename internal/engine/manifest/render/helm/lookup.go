@@ -36,13 +36,16 @@ type lookupClient struct {
 	apiVersion, kind, namespace string
 }
 
+// Namespace returns a client for one namespace.
 func (c lookupClient) Namespace(namespace string) dynamic.ResourceInterface {
 	c.namespace = namespace
 	return c
 }
 
+// Get answers a lookup with a name.
 func (c lookupClient) Get(_ context.Context, name string, _ metav1.GetOptions, _ ...string) (*unstructured.Unstructured, error) {
 	if c.apiVersion == helpersAPI {
+		// This is no lookup of the chart. A rewritten template fetches the functions that return stored random values.
 		return &unstructured.Unstructured{Object: c.provider.helpers}, nil
 	}
 	content, err := c.read(name)
@@ -52,11 +55,13 @@ func (c lookupClient) Get(_ context.Context, name string, _ metav1.GetOptions, _
 	return &unstructured.Unstructured{Object: content}, nil
 }
 
+// List answers a lookup without a name.
 func (c lookupClient) List(context.Context, metav1.ListOptions) (*unstructured.UnstructuredList, error) {
 	content, err := c.read("")
 	if err != nil {
 		return nil, err
 	}
+
 	list := &unstructured.UnstructuredList{Object: content}
 	items, _ := content["items"].([]any)
 	for _, item := range items {

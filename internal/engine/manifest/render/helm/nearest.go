@@ -27,10 +27,12 @@ func nearestKey(defaults map[string]any, path jsonvalue.Path) jsonvalue.Path {
 func movedKey(defaults map[string]any, path jsonvalue.Path) jsonvalue.Path {
 	var places []jsonvalue.Path
 	for _, place := range placesOf(defaults, path[len(path)-1], nil) {
-		if hasSteps(place, path) || hasSteps(path, place) {
+		// For example, image.tag may have become server.image.tag, or the reverse.
+		if containsInOrder(place, path) || containsInOrder(path, place) {
 			places = append(places, place)
 		}
 	}
+
 	distance := func(place jsonvalue.Path) int { return max(len(place)-len(path), len(path)-len(place)) }
 	slices.SortFunc(places, func(a, b jsonvalue.Path) int { return cmp.Compare(distance(a), distance(b)) })
 	isAmbiguous := len(places) > 1 && distance(places[0]) == distance(places[1])
@@ -54,8 +56,8 @@ func placesOf(values map[string]any, key string, at jsonvalue.Path) []jsonvalue.
 	return places
 }
 
-// hasSteps reports whether a path has all keys of another one, in their order.
-func hasSteps(path, steps jsonvalue.Path) bool {
+// containsInOrder reports whether a path has all keys of another one, in their order.
+func containsInOrder(path, steps jsonvalue.Path) bool {
 	for _, key := range path {
 		if len(steps) > 0 && steps[0] == key {
 			steps = steps[1:]

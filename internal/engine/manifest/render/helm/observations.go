@@ -17,12 +17,13 @@ type observations struct {
 	withoutProbe bool
 	// Of the API versions in helm, only the asked ones count. The revision and the operation always
 	// count, because templates could tell a probe for .Release from Helm's own map.
-	helm  helmlib.Release
-	asked component.AskedAPIs
-	// stored and former only count with usesGenerated.
-	stored        component.Generated
-	former        map[string]string
-	usesGenerated bool
+	helm      helmlib.Release
+	askedAPIs component.AskedAPIs
+	// stored are the generated values that the templates were given. They and formerIdentities only count with
+	// usesGenerated, which means that a template has needed such a value.
+	stored           component.Generated
+	formerIdentities map[string]string
+	usesGenerated    bool
 	// answers are in the order of the lookups.
 	answers []answer
 }
@@ -36,17 +37,17 @@ type answer struct {
 // observationsOf returns what is known before the templates of a release run.
 func observationsOf(r *release) observations {
 	o := observations{
-		templates:    r.templates,
-		withoutProbe: r.withoutProbe,
-		helm:         r.helm,
-		stored:       maps.Clone(r.in.Generated),
-		former:       r.former,
+		templates:        r.templates,
+		withoutProbe:     r.withoutProbe,
+		helm:             r.helm,
+		stored:           maps.Clone(r.in.Generated),
+		formerIdentities: r.formerIdentities,
 	}
 	o.helm.APIVersions = slices.Clone(r.helm.APIVersions)
 	return o
 }
 
-// watch returns a lookup that notes the answers of another one, before a template can change them.
+// watch returns a lookup that notes the first answer of another one to each query, before a template can change it.
 func (o *observations) watch(cluster lookup.Func) lookup.Func {
 	noted := map[lookup.Query]bool{}
 	return func(query lookup.Query) (map[string]any, error) {
@@ -59,19 +60,24 @@ func (o *observations) watch(cluster lookup.Func) lookup.Func {
 	}
 }
 
-// holdFor reports whether the templates of a release would observe the same. It repeats the lookups last, and
-// stops at the first other answer. So masks and fingerprints see exactly the lookups that the templates would make.
+// holdFor reports whether the templates of a release would observe the same, so that their output can be reused.
+//
+// It repeats the lookups last, and stops at the first other answer. So it makes exactly the lookups that the templates
+// would make. That matters because callers note each lookup, to mask its secrets and to detect changed inputs.
 func (o *observations) holdFor(r *release) bool {
 	helm := r.helm
-	if o.asked.SameIn(helm.APIVersions, o.helm.APIVersions) {
+	if o.askedAPIs.SameIn(helm.APIVersions, o.helm.APIVersions) {
+		// The lists only differ in versions that the templates have not asked for, so the comparison below ignores
+		// them.
 		helm.APIVersions = o.helm.APIVersions
 	}
 	if o.templates != r.templates || o.withoutProbe != r.withoutProbe || !reflect.DeepEqual(o.helm, helm) {
 		return false
 	}
-	if o.usesGenerated && (!reflect.DeepEqual(o.stored, r.in.Generated) || !maps.Equal(o.former, r.former)) {
+	if o.usesGenerated && (!reflect.DeepEqual(o.stored, r.in.Generated) || !maps.Equal(o.formerIdentities, r.formerIdentities)) {
 		return false
 	}
+
 	for _, known := range o.answers {
 		if found, err := r.in.Lookup.Ask(known.query); err != nil || digestOfValue(found) != known.found {
 			return false

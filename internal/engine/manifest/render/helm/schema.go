@@ -15,7 +15,7 @@ import (
 )
 
 // checkSchemas validates the values of a chart and its subcharts like Helm does, with one error per
-// chart. Messages do not quote the values in sensitive.
+// chart. path names the chart, as in "shop/redis". Messages do not quote the values in sensitive.
 func checkSchemas(helm helmlib.Library, loaded helmlib.Part, path string, values, sensitive map[string]any) error {
 	var problems []error
 	if loaded.Schema != nil {
@@ -23,9 +23,11 @@ func checkSchemas(helm helmlib.Library, loaded helmlib.Part, path string, values
 			problems = append(problems, fmt.Errorf("the values do not match the schema of chart %s:\n%s", path, schemaMessage(err, sensitive)))
 		}
 	}
+
 	for _, sub := range loaded.Subcharts {
 		raw, ok := values[sub.Name]
 		if !ok || raw == nil {
+			// The subchart has no values to check.
 			continue
 		}
 		inner, ok := raw.(map[string]any)
@@ -51,6 +53,8 @@ func sensitiveOf(sensitive map[string]any, subchart string) map[string]any {
 	if global == nil {
 		return own
 	}
+
+	// The subchart may have a key "global" of its own. Both kinds are sensitive.
 	all := maps.Clone(global)
 	if ownGlobal, ok := own[globalKey].(map[string]any); ok {
 		maps.Copy(all, ownGlobal)
@@ -100,12 +104,14 @@ func inOrder(lines []string) []string {
 	var groups [][]string
 	for _, line := range lines {
 		last := len(groups) - 1
+		// A line that is indented further belongs to the problem above it.
 		if last >= 0 && indent(line) > indent(groups[last][0]) {
 			groups[last] = append(groups[last], line)
 			continue
 		}
 		groups = append(groups, []string{line})
 	}
+
 	for _, group := range groups {
 		copy(group[1:], inOrder(group[1:]))
 	}
@@ -113,6 +119,7 @@ func inOrder(lines []string) []string {
 	return slices.Concat(groups...)
 }
 
+// indent returns the number of leading spaces.
 func indent(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
 
 // isSensitive reports whether a JSON pointer leads to a sensitive value, or into one.
@@ -121,6 +128,7 @@ func isSensitive(sensitive map[string]any, pointer string) bool {
 	for key := range strings.SplitSeq(strings.TrimPrefix(pointer, "/"), "/") {
 		fields, ok := value.(map[string]any)
 		if !ok {
+			// The pointer leads into a sensitive value, such as a list.
 			break
 		}
 		key = jsonvalue.Unescape(key)
@@ -129,6 +137,8 @@ func isSensitive(sensitive map[string]any, pointer string) bool {
 			return false
 		}
 	}
+
+	// A map only leads to sensitive values, and is none itself.
 	_, isMap := value.(map[string]any)
 	return value != nil && !isMap
 }

@@ -24,6 +24,8 @@ func (d StoredRelease) Render(in spec.Input) (*spec.Output, error) {
 	if in.AnnotationPrefix == "" {
 		in.AnnotationPrefix = object.AnnotationPrefix
 	}
+
+	// The texts are decoded like the output of templates. Their invented paths only appear in messages.
 	r := &release{cache: new(Cache), in: in}
 	pass := &Pass{ChartName: d.Chart, chartVersion: d.Version}
 	texts := map[string]string{d.Chart + "/manifest": d.Manifest}
@@ -31,6 +33,7 @@ func (d StoredRelease) Render(in spec.Input) (*spec.Output, error) {
 		texts[fmt.Sprintf("%s/hook %d", d.Chart, i+1)] = hook
 	}
 	objects, problems := r.decode(texts)
+
 	for i, file := range d.CRDs {
 		found, invalid := r.decode(map[string]string{fmt.Sprintf("%s/crds %d", d.Chart, i+1): file})
 		problems = append(problems, invalid...)
@@ -39,6 +42,7 @@ func (d StoredRelease) Render(in spec.Input) (*spec.Output, error) {
 			pass.CRDs = append(pass.CRDs, crd.Manifest)
 		}
 	}
+
 	pass.Objects = objects
 	out, err := pass.Output(in)
 	return out, errors.Join(append(object.Problems(err), problems...)...)

@@ -20,6 +20,7 @@ type chartKeys struct {
 	subcharts, switches map[string]bool
 }
 
+// keysOf collects the default keys of a chart and its subcharts. The empty pointer stands for the chart's own values.
 func keysOf(chart helmlib.Part) chartKeys {
 	k := chartKeys{subcharts: map[string]bool{"": true}, switches: map[string]bool{}}
 	k.defaults = k.add(chart, nil)
@@ -36,8 +37,11 @@ func (k chartKeys) add(chart helmlib.Part, at jsonvalue.Path) map[string]any {
 			defaults[key] = k.add(subchart, inner)
 		}
 	}
+
+	// Conditions and tags enable subcharts, so they have an effect even if no template reads them.
 	for _, path := range chart.Switches() {
-		// Helm reads tags from the values of the root chart.
+		// Helm reads tags from the values of the root chart, and conditions from those of this chart. Both places
+		// count.
 		for _, full := range []jsonvalue.Path{path, slices.Concat(at, path)} {
 			for end := range full {
 				k.switches[full[:end+1].Pointer()] = true
@@ -47,7 +51,8 @@ func (k chartKeys) add(chart helmlib.Part, at jsonvalue.Path) map[string]any {
 	return overlaid(defaults, chart.Defaults)
 }
 
-// overlaid merges the keys of two maps, without changing them.
+// overlaid merges the keys of two maps, without changing them. A map in under keeps its keys even if over has
+// something else there, such as null.
 func overlaid(under, over map[string]any) map[string]any {
 	all := maps.Clone(under)
 	for key, value := range over {
@@ -62,11 +67,12 @@ func overlaid(under, over map[string]any) map[string]any {
 }
 
 // suspects returns the sorted paths of the values that the defaults lack. An empty map in the defaults
-// accepts any key.
+// accepts any key. values and defaults are the maps at the path at.
 func (k chartKeys) suspects(values, defaults map[string]any, at jsonvalue.Path) []jsonvalue.Path {
 	if len(defaults) == 0 {
 		return nil
 	}
+
 	var found []jsonvalue.Path
 	for _, key := range slices.Sorted(maps.Keys(values)) {
 		path := append(slices.Clip(at), key)
@@ -75,6 +81,8 @@ func (k chartKeys) suspects(values, defaults map[string]any, at jsonvalue.Path) 
 			innerDefaults, _ := known.(map[string]any)
 			found = append(found, k.suspects(inner, innerDefaults, path)...)
 		} else if values[key] != nil && !k.switches[path.Pointer()] && !holdsAnchors(key) && !k.isGlobal(path) {
+			// The defaults lack the key. That is normal for a null, for a key that enables a subchart, for one that
+			// holds YAML anchors, and for global. This is none of them.
 			found = append(found, path)
 		}
 	}
@@ -96,13 +104,15 @@ func (k chartKeys) isGlobal(path jsonvalue.Path) bool {
 func (k chartKeys) mayBeUsed(u *usage.Usage, path jsonvalue.Path) bool {
 	parent := path[:len(path)-1]
 	key := path[len(path)-1]
-	// A map that is passed on whole would excuse every typo, also while its feature is switched off.
+	// A map that is passed on whole would excuse every typo, also while its feature is switched off. So a likely typo
+	// inside a map only counts as used if a template reads it by name.
 	isTypo := misspells(path, nearestKey(k.defaults, path))
+
+	// Each chart on the way to the value has its own path for it: redis.auth.user is auth.user in the subchart redis.
 	for start := range path {
 		if !k.subcharts[path[:start].Pointer()] {
 			continue
 		}
-		// Each chart on the way to the value has its own path for it.
 		inChart := parent[start:]
 		if isTypo && len(inChart) > 0 {
 			if u.Reads(inChart, key) {
@@ -115,7 +125,8 @@ func (k chartKeys) mayBeUsed(u *usage.Usage, path jsonvalue.Path) bool {
 	return false
 }
 
-// isPassedOn reports whether a template may use the whole of a map that contains the one at a path.
+// isPassedOn reports whether a template may use the whole of a map that contains the one at a path, as with toYaml.
+// The values as a whole do not count.
 func isPassedOn(u *usage.Usage, path jsonvalue.Path) bool {
 	for end := 1; end < len(path); end++ {
 		if u.IsUsedWhole(path[:end]) {
@@ -129,6 +140,7 @@ func isPassedOn(u *usage.Usage, path jsonvalue.Path) bool {
 // long word, or confuses enable and enabled. Real keys differ in other ways, as port and ports, cpu and gpu,
 // or ipv4Only and ipv6Only.
 func misspells(path, nearest jsonvalue.Path) bool {
+	// Either no key is close, or the key has moved to another level.
 	if len(nearest) != len(path) {
 		return false
 	}
@@ -137,12 +149,13 @@ func misspells(path, nearest jsonvalue.Path) bool {
 	if phrase.EditDistance(key, meant) != 1 || strings.ContainsAny(key+meant, "0123456789") {
 		return false
 	}
+
 	const longWord = 6
 	isLong := min(len(key), len(meant)) >= longWord
-	inside := isLong && key[0] == meant[0] && key[len(key)-1] == meant[len(meant)-1]
+	differsInside := isLong && key[0] == meant[0] && key[len(key)-1] == meant[len(meant)-1]
 	isSwitch := min(key, meant) == "enable" && max(key, meant) == "enabled"
 	sortedLetters := func(word string) []byte { return slices.Sorted(slices.Values([]byte(word))) }
-	return inside || isSwitch || slices.Equal(sortedLetters(key), sortedLetters(meant))
+	return differsInside || isSwitch || slices.Equal(sortedLetters(key), sortedLetters(meant))
 }
 
 // usageOf reads the templates of a chart, and the values and files that it can pass to tpl.
@@ -154,6 +167,8 @@ func usageOf(chart helmlib.Part, values map[string]any) *usage.Usage {
 		}
 	}
 	addTexts(values)
+
+	// pending is a queue of the chart and its subcharts.
 	for pending := []helmlib.Part{chart}; len(pending) > 0; pending = append(pending[1:], pending[0].Subcharts...) {
 		part := pending[0]
 		addTexts(part.Defaults)

@@ -17,8 +17,10 @@ func Values(values map[string]any) map[string]any {
 	return helmValue(values).(map[string]any)
 }
 
+// helmValue returns a deep copy of a value in which all numbers are float64.
 func helmValue(value any) any { return jsonvalue.Map(value, helmLeaf) }
 
+// helmLeaf turns a number into a float64, and returns any other scalar as it is.
 func helmLeaf(value any) any {
 	switch v := value.(type) {
 	case int64:

@@ -12,6 +12,7 @@ func copyValues(values map[string]any) map[string]any { return copies{}.ofMap(va
 // copies contains the copied maps by the addresses of their originals.
 type copies map[uintptr]map[string]any
 
+// ofMap returns a deep copy of a map, and the same copy each time.
 func (c copies) ofMap(original map[string]any) map[string]any {
 	address := reflect.ValueOf(original).Pointer()
 	copied, known := c[address]
@@ -25,6 +26,7 @@ func (c copies) ofMap(original map[string]any) map[string]any {
 	return copied
 }
 
+// of returns a deep copy of a value. Scalars need none.
 func (c copies) of(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
@@ -47,5 +49,5 @@ func mapped[From, To any](items []From, convert func(From) To) []To {
 	return converted
 }
 
-// shallow returns a pointer to a shallow copy.
-func shallow[T any](original *T) *T { return new(*original) }
+// shallowCopy returns a pointer to a shallow copy.
+func shallowCopy[T any](original *T) *T { return new(*original) }

@@ -20,6 +20,7 @@ func (p Part) KeysOf(subchart string) []string {
 		}
 	}
 	if keys == nil {
+		// The subchart lies in charts/ without an entry in Chart.yaml.
 		return []string{subchart}
 	}
 	return keys
@@ -29,6 +30,7 @@ func (p Part) KeysOf(subchart string) []string {
 func (p Part) Switches() [][]string {
 	var paths [][]string
 	for _, d := range p.dependencies {
+		// A condition can list several paths, as in "redis.enabled,global.redis.enabled".
 		for condition := range strings.SplitSeq(d.condition, ",") {
 			paths = append(paths, strings.Split(strings.TrimSpace(condition), "."))
 		}

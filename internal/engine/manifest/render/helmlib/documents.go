@@ -10,6 +10,7 @@ import (
 	releaseutil4 "helm.sh/helm/v4/pkg/release/v1/util"
 )
 
+// Split implements [Library].
 func (helm3) Split(text string) []string {
 	// Helm's regular expression takes longer than the template. Most texts have one document.
 	only := strings.TrimSpace(text)
@@ -20,9 +21,10 @@ func (helm3) Split(text string) []string {
 	return inOrder(releaseutil.SplitManifests(text))
 }
 
+// Split implements [Library].
 func (helm4) Split(text string) []string { return inOrder(releaseutil4.SplitManifests(text)) }
 
-// inOrder returns the documents that Helm has numbered.
+// inOrder returns the documents of SplitManifests, whose keys have their numbers, in the order of the text.
 func inOrder(documents map[string]string) []string {
 	keys := slices.Collect(maps.Keys(documents))
 	sort.Sort(releaseutil.BySplitManifestsOrder(keys))

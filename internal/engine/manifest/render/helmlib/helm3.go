@@ -21,20 +21,24 @@ const skipSchema = true
 // helm3 is the library of Helm 3.
 type helm3 struct{}
 
+// Supports implements [Library].
 func (helm3) Supports(required, kubeVersion string) bool {
 	return chartutil.IsCompatibleRange(required, kubeVersion)
 }
 
+// Validate implements [Library].
 func (helm3) Validate(values map[string]any, schema []byte) error {
 	return chartutil.ValidateAgainstSingleSchema(values, schema)
 }
 
+// Load implements [Library].
 func (h helm3) Load(files []File) (*Chart, error) {
 	buffered := func(f File) *loader.BufferedFile { return &loader.BufferedFile{Name: f.Name, Data: f.Data} }
 	loaded, err := loader.LoadFiles(mapped(files, buffered))
 	if err != nil {
 		return nil, err
 	}
+
 	m := loaded.Metadata
 	required := mapped(m.Dependencies, func(d *chart.Dependency) string { return d.Name })
 	return &Chart{
@@ -42,6 +46,7 @@ func (h helm3) Load(files []File) (*Chart, error) {
 		Missing:  without(required, mapped(loaded.Dependencies(), (*chart.Chart).Name)),
 		Content:  h.part(loaded, ""),
 		Configure: func(values map[string]any) (*Configured, error) {
+			// Helm changes the chart and the values, so each call gets copies.
 			return h.configure(h.clone(loaded), copyValues(values))
 		},
 	}, nil
@@ -49,14 +54,15 @@ func (h helm3) Load(files []File) (*Chart, error) {
 
 // clone copies what Helm changes when it processes the dependencies of a chart.
 func (h helm3) clone(loaded *chart.Chart) *chart.Chart {
-	c := shallow(loaded)
-	c.Metadata = shallow(c.Metadata)
+	c := shallowCopy(loaded)
+	c.Metadata = shallowCopy(c.Metadata)
 	c.Values = copyValues(c.Values)
-	c.Metadata.Dependencies = mapped(c.Metadata.Dependencies, shallow)
+	c.Metadata.Dependencies = mapped(c.Metadata.Dependencies, shallowCopy)
 	c.SetDependencies(mapped(c.Dependencies(), h.clone)...)
 	return c
 }
 
+// configure drops the subcharts that the values disable, and merges the values with the defaults. It changes c.
 func (h helm3) configure(c *chart.Chart, values map[string]any) (*Configured, error) {
 	if err := chartutil.ProcessDependenciesWithMerge(c, values); err != nil {
 		return nil, err
@@ -65,6 +71,7 @@ func (h helm3) configure(c *chart.Chart, values map[string]any) (*Configured, er
 	if err != nil {
 		return nil, err
 	}
+
 	return &Configured{
 		Part:   h.part(c, ""),
 		Values: merged,
@@ -77,6 +84,7 @@ func (h helm3) configure(c *chart.Chart, values map[string]any) (*Configured, er
 	}, nil
 }
 
+// part describes a chart and its subcharts without Helm's types. folder is its place below the root chart.
 func (h helm3) part(c *chart.Chart, folder string) Part {
 	file := func(f *chart.File) File { return File{f.Name, f.Data} }
 	keywords := c.Metadata.Keywords
@@ -96,13 +104,14 @@ func (h helm3) part(c *chart.Chart, folder string) Part {
 		}),
 		prepare: func(templates []File) {
 			c.Templates = mapped(templates, func(f File) *chart.File { return &chart.File{Name: f.Name, Data: f.Data} })
-			// The function sortAlpha sorts in place.
+			// The template function sortAlpha sorts in place, so an earlier evaluation may have changed these lists.
 			c.Metadata.Keywords = slices.Clone(keywords)
 			c.Metadata.Sources = slices.Clone(sources)
 		},
 	}
 }
 
+// evaluate runs the templates of a chart with values that are merged already. It returns the output of each.
 func (helm3) evaluate(c *chart.Chart, r Release, cluster Cluster, values chartutil.Values) (map[string]string, error) {
 	version, err := chartutil.ParseKubeVersion(r.KubeVersion)
 	if err != nil {
@@ -113,6 +122,7 @@ func (helm3) evaluate(c *chart.Chart, r Release, cluster Cluster, values chartut
 	caps := chartutil.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version
 	caps.APIVersions = r.APIVersions
+
 	options := chartutil.ReleaseOptions{
 		Name:      r.Name,
 		Namespace: r.Namespace,
@@ -128,6 +138,7 @@ func (helm3) evaluate(c *chart.Chart, r Release, cluster Cluster, values chartut
 	}
 	top["Values"] = values
 	if r.Probe != nil {
+		// The wrapper acts like Helm's .Capabilities, but notes which API versions the templates ask for.
 		top["Capabilities"] = &wrapper.Capabilities{Capabilities: *caps, Probe: r.Probe}
 	}
 	return engine.RenderWithClientProvider(c, top, cluster)

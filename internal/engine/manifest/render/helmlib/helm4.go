@@ -18,22 +18,26 @@ import (
 // helm4 is the library of Helm 4. Its steps are those of [helm3], but the libraries share no types.
 type helm4 struct{}
 
+// Supports implements [Library].
 func (helm4) Supports(required, kubeVersion string) bool {
 	// Helm 4 ignores the suffix of a distribution.
 	version, err := common.ParseKubeVersion(kubeVersion)
 	return err == nil && chartutil.IsCompatibleRange(required, version.String())
 }
 
+// Validate implements [Library].
 func (helm4) Validate(values map[string]any, schema []byte) error {
 	return util.ValidateAgainstSingleSchema(values, schema)
 }
 
+// Load implements [Library].
 func (h helm4) Load(files []File) (*Chart, error) {
 	buffered := func(f File) *archive.BufferedFile { return &archive.BufferedFile{Name: f.Name, Data: f.Data} }
 	loaded, err := loader.LoadFiles(mapped(files, buffered))
 	if err != nil {
 		return nil, err
 	}
+
 	m := loaded.Metadata
 	required := mapped(m.Dependencies, func(d *chart.Dependency) string { return d.Name })
 	return &Chart{
@@ -41,6 +45,7 @@ func (h helm4) Load(files []File) (*Chart, error) {
 		Missing:  without(required, mapped(loaded.Dependencies(), (*chart.Chart).Name)),
 		Content:  h.part(loaded, ""),
 		Configure: func(values map[string]any) (*Configured, error) {
+			// Helm changes the chart and the values, so each call gets copies.
 			return h.configure(h.clone(loaded), copyValues(values))
 		},
 	}, nil
@@ -48,14 +53,15 @@ func (h helm4) Load(files []File) (*Chart, error) {
 
 // clone copies what Helm changes when it processes the dependencies of a chart.
 func (h helm4) clone(loaded *chart.Chart) *chart.Chart {
-	c := shallow(loaded)
-	c.Metadata = shallow(c.Metadata)
+	c := shallowCopy(loaded)
+	c.Metadata = shallowCopy(c.Metadata)
 	c.Values = copyValues(c.Values)
-	c.Metadata.Dependencies = mapped(c.Metadata.Dependencies, shallow)
+	c.Metadata.Dependencies = mapped(c.Metadata.Dependencies, shallowCopy)
 	c.SetDependencies(mapped(c.Dependencies(), h.clone)...)
 	return c
 }
 
+// configure drops the subcharts that the values disable, and merges the values with the defaults. It changes c.
 func (h helm4) configure(c *chart.Chart, values map[string]any) (*Configured, error) {
 	if err := chartutil.ProcessDependencies(c, values); err != nil {
 		return nil, err
@@ -64,6 +70,7 @@ func (h helm4) configure(c *chart.Chart, values map[string]any) (*Configured, er
 	if err != nil {
 		return nil, err
 	}
+
 	return &Configured{
 		Part:   h.part(c, ""),
 		Values: merged,
@@ -76,6 +83,7 @@ func (h helm4) configure(c *chart.Chart, values map[string]any) (*Configured, er
 	}, nil
 }
 
+// part describes a chart and its subcharts without Helm's types. folder is its place below the root chart.
 func (h helm4) part(c *chart.Chart, folder string) Part {
 	file := func(f *common.File) File { return File{f.Name, f.Data} }
 	keywords := c.Metadata.Keywords
@@ -95,13 +103,14 @@ func (h helm4) part(c *chart.Chart, folder string) Part {
 		}),
 		prepare: func(templates []File) {
 			c.Templates = mapped(templates, func(f File) *common.File { return &common.File{Name: f.Name, Data: f.Data} })
-			// The function sortAlpha sorts in place.
+			// The template function sortAlpha sorts in place, so an earlier evaluation may have changed these lists.
 			c.Metadata.Keywords = slices.Clone(keywords)
 			c.Metadata.Sources = slices.Clone(sources)
 		},
 	}
 }
 
+// evaluate runs the templates of a chart with values that are merged already. It returns the output of each.
 func (helm4) evaluate(c *chart.Chart, r Release, cluster Cluster, values common.Values) (map[string]string, error) {
 	version, err := common.ParseKubeVersion(r.KubeVersion)
 	if err != nil {
@@ -110,6 +119,7 @@ func (helm4) evaluate(c *chart.Chart, r Release, cluster Cluster, values common.
 	caps := common.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version
 	caps.APIVersions = r.APIVersions
+
 	options := common.ReleaseOptions{
 		Name:      r.Name,
 		Namespace: r.Namespace,
@@ -125,6 +135,7 @@ func (helm4) evaluate(c *chart.Chart, r Release, cluster Cluster, values common.
 	}
 	top["Values"] = values
 	if r.Probe != nil {
+		// The wrapper acts like Helm's .Capabilities, but notes which API versions the templates ask for.
 		top["Capabilities"] = &wrapper.Capabilities{Capabilities: *caps, Probe: r.Probe}
 	}
 	return engine.RenderWithClientProvider(c, top, cluster)

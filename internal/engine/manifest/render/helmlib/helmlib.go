@@ -103,11 +103,13 @@ type Cluster interface {
 // Evaluate returns the output of each template, by a path that begins with the name of the chart.
 // replaced contains other texts for templates, by [Part.Folder] and name.
 func (c *Configured) Evaluate(release Release, cluster Cluster, replaced map[string][]byte) (map[string]string, error) {
-	c.replace(replaced)
+	c.setTemplates(replaced)
 	return c.evaluate(release, cluster, copyValues(c.Values))
 }
 
-func (p Part) replace(replaced map[string][]byte) {
+// setTemplates gives Helm the templates of a chart and its subcharts for the next evaluation. Those that replaced
+// lacks get their original text.
+func (p Part) setTemplates(replaced map[string][]byte) {
 	p.prepare(mapped(p.Templates, func(file File) File {
 		if text, ok := replaced[p.Folder+file.Name]; ok {
 			file.Data = text
@@ -115,7 +117,7 @@ func (p Part) replace(replaced map[string][]byte) {
 		return file
 	}))
 	for _, subchart := range p.Subcharts {
-		subchart.replace(replaced)
+		subchart.setTemplates(replaced)
 	}
 }
 

@@ -38,6 +38,7 @@ func New() Probe {
 	return p
 }
 
+// result returns the probe's only result. It puts the pointer back into the channel for the next caller.
 func (p Probe) result() *Result {
 	r := <-p
 	p <- r
@@ -48,6 +49,7 @@ func (p Probe) result() *Result {
 func NoteName(p Probe, api string) {
 	switch r := p.result(); {
 	case slices.Contains(r.Names, api):
+		// The name is noted already.
 	case len(r.Names) < maxNames:
 		r.Names = append(r.Names, api)
 	default:
@@ -74,6 +76,7 @@ func ResultOf(p Probe, failure error) Result {
 	if failure != nil && strings.Contains(failure.Error(), "APIVersions") {
 		r.Repeat = true
 	}
+	// An evaluation without a probe cannot tell which names count, so all do.
 	r.All = r.All || r.Repeat
 	return r
 }

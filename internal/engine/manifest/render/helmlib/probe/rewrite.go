@@ -30,11 +30,12 @@ func Rewrite(text string) []byte {
 	return rewritten
 }
 
-// rewrite changes the text of some nodes in place.
+// rewrite finds the pipelines in and below some nodes, and replaces their calls in text, in place.
 func rewrite(text []byte, nodes ...parse.Node) {
 	for _, node := range nodes {
 		switch n := node.(type) {
 		case *parse.ListNode:
+			// A block without else has a nil list.
 			if n != nil {
 				rewrite(text, n.Nodes...)
 			}
@@ -51,6 +52,7 @@ func rewrite(text []byte, nodes ...parse.Node) {
 		case *parse.ChainNode:
 			rewrite(text, n.Node)
 		case *parse.PipeNode:
+			// The action template need not have an argument.
 			if n != nil {
 				rewritePipe(text, n)
 			}
@@ -58,13 +60,16 @@ func rewrite(text []byte, nodes ...parse.Node) {
 	}
 }
 
+// rewritePipe replaces each call of .APIVersions.Has in a pipeline, also in its parentheses.
 func rewritePipe(text []byte, pipe *parse.PipeNode) {
 	for i, command := range pipe.Cmds {
 		rewrite(text, command.Args...)
-		// Without an argument, the same words can be the keys of maps.
+
+		// Without an argument, the same words can be the keys of maps. A later command gets the previous result as one.
 		hasArgument := i > 0 || len(command.Args) > 1
 		start, fields := fieldsOf(command)
 		before, asks := strings.CutSuffix(fields, helmCall)
+		// The text is only overwritten if it really has these fields at that position.
 		if asks && hasArgument && bytes.HasPrefix(text[start:], []byte(fields)) {
 			copy(text[start:], before+wrapperCall)
 		}
@@ -77,6 +82,7 @@ func fieldsOf(command *parse.CommandNode) (parse.Pos, string) {
 	case *parse.FieldNode, *parse.VariableNode:
 		return command.Pos, n.String()
 	case *parse.ChainNode:
+		// These are fields after parentheses, as in (.Capabilities).APIVersions.Has.
 		return n.Pos, "." + strings.Join(n.Field, ".")
 	}
 	return command.Pos, ""

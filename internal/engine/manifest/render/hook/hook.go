@@ -56,15 +56,18 @@ func SettingsOf(content map[string]any) *Settings {
 		value, _ := text.(string)
 		return value
 	}
+
 	events := annotation(helmHook)
 	if events == "" {
 		return nil
 	}
+
 	found := &Settings{deletePolicies: words(annotation(helmHookDeletePolicy))}
 	found.weight, _ = strconv.Atoi(annotation(helmHookWeight))
 	for _, word := range words(events) {
 		event, ok := hookEvents[word]
 		if !ok {
+			// Helm skips the whole document, even if it knows the other events.
 			return &Settings{unknown: strconv.Quote(word)}
 		}
 		found.events = append(found.events, event)
@@ -89,17 +92,20 @@ func (s *Settings) On(events ...string) bool {
 	return slices.ContainsFunc(events, func(event string) bool { return slices.Contains(s.events, event) })
 }
 
-func (s *Settings) early() bool   { return s.On("pre-install", "pre-upgrade") }
-func (s *Settings) late() bool    { return s.On("post-install", "post-upgrade") }
-func (s *Settings) install() bool { return s.On("pre-install", "post-install") }
-func (s *Settings) upgrade() bool { return s.On("pre-upgrade", "post-upgrade") }
-func (s *Settings) applied() bool { return s.early() || s.late() }
+// These methods only consider the events of installations and upgrades.
+
+func (s *Settings) isPre() bool              { return s.On("pre-install", "pre-upgrade") }
+func (s *Settings) isPost() bool             { return s.On("post-install", "post-upgrade") }
+func (s *Settings) onInstall() bool          { return s.On("pre-install", "post-install") }
+func (s *Settings) onUpgrade() bool          { return s.On("pre-upgrade", "post-upgrade") }
+func (s *Settings) onInstallOrUpgrade() bool { return s.isPre() || s.isPost() }
+
 func (s *Settings) onDelete() bool {
 	return s.On(PreDelete, PostDelete)
 }
 
 // IsSkipped reports whether the hook is only for tests, rollbacks or unknown events.
-func (s *Settings) IsSkipped() bool { return !s.applied() && !s.onDelete() }
+func (s *Settings) IsSkipped() bool { return !s.onInstallOrUpgrade() && !s.onDelete() }
 
 // The events on which hooks run when a component is deleted.
 const (
@@ -108,22 +114,25 @@ const (
 )
 
 // deleteHooks returns the copies of a hook that are applied on deletion, one for each event. The
-// weight of the hook determines its order within an event.
-func deleteHooks(options Options, o Object, span int) []ForEvent {
+// weight of the hook determines its order within an event. No weight of the chart is beyond ±weightSpan.
+func deleteHooks(options Options, o Object, weightSpan int) []ForEvent {
 	var hooks []ForEvent
 	for _, event := range []string{PreDelete, PostDelete} {
 		if !o.Settings.On(event) {
 			continue
 		}
+
 		copied := object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin, Substituted: o.Substituted, Notes: o.Notes}
-		annotations := map[string]string{"apply-order": strconv.Itoa(o.Settings.offset())}
-		if !holdsOthers(o.Object) {
+		annotations := map[string]string{"apply-order": strconv.Itoa(o.Settings.clampedWeight())}
+		if !deletionCascades(o.Object) {
+			// Helm never patches a hook, and a Job cannot be patched.
 			annotations["update-policy"] = "recreate"
 			if slices.Contains(o.Settings.deletePolicies, "hook-succeeded") {
-				annotations["purge-order"] = strconv.Itoa(2*span + 1)
+				// The object is deleted after all hooks of the event, whose orders are lower.
+				annotations["purge-order"] = strconv.Itoa(2*weightSpan + 1)
 			}
 		}
-		if keeps(o.Object) {
+		if hasKeepPolicy(o.Object) {
 			annotations["delete-policy"] = "orphan"
 		}
 		annotate(copied, options, annotations)
@@ -139,14 +148,16 @@ const largestWeight = 16_000
 // If the hook with such a weight omits itself once it exists, all orders change, and the upgrade hooks run once more.
 const usualSpan = 100
 
-func (s *Settings) offset() int { return min(max(s.weight, -largestWeight), largestWeight) }
+// clampedWeight returns the weight of a hook, limited to ±[largestWeight].
+func (s *Settings) clampedWeight() int { return min(max(s.weight, -largestWeight), largestWeight) }
 
-// order returns the position of a hook before or after wave 0.
-func (s *Settings) order(early bool, span int) int {
-	if early {
-		return s.offset() - span - 1
+// order returns the apply order of a hook. Regular objects have 0 by default. No weight of the chart is beyond
+// ±weightSpan, so all pre- hooks get a negative order and all post- hooks a positive one.
+func (s *Settings) order(isPre bool, weightSpan int) int {
+	if isPre {
+		return s.clampedWeight() - weightSpan - 1
 	}
-	return s.offset() + span + 1
+	return s.clampedWeight() + weightSpan + 1
 }
 
 // hookAnnotations returns the annotations for the earliest order and the policies of a hook. They are
@@ -154,29 +165,33 @@ func (s *Settings) order(early bool, span int) int {
 //
 // A hook is recreated regardless of its delete policy, because Helm never patches a hook, and a Job
 // cannot be patched. Kinds whose deletion also deletes other objects are updated in place and kept.
-func hookAnnotations(o Object, span int) map[string]string {
+func hookAnnotations(o Object, weightSpan int) map[string]string {
 	annotations := map[string]string{
-		"apply-order":      strconv.Itoa(o.Settings.order(o.Settings.early(), span)),
+		"apply-order":      strconv.Itoa(o.Settings.order(o.Settings.isPre(), weightSpan)),
 		"reconcile-policy": "once",
 	}
-	if o.Settings.upgrade() {
+	if o.Settings.onUpgrade() {
+		// An install hook runs once, but an upgrade hook runs at each upgrade.
 		annotations["reconcile-policy"] = "on-object-or-component-change"
 	}
-	if holdsOthers(o.Object) {
+	if deletionCascades(o.Object) {
 		return annotations
 	}
+
 	annotations["update-policy"] = "recreate"
 	if slices.Contains(o.Settings.deletePolicies, "hook-succeeded") {
-		annotations["purge-order"] = strconv.Itoa(2*span + 1)
-		if !o.Settings.late() {
+		// The object is deleted after the highest order that a post- hook can have. If it is only a pre- hook, it is
+		// deleted after the highest order of those, and so before the regular objects.
+		annotations["purge-order"] = strconv.Itoa(2*weightSpan + 1)
+		if !o.Settings.isPost() {
 			annotations["purge-order"] = "-1"
 		}
 	}
 	return annotations
 }
 
-// holdsOthers reports whether the deletion of an object also deletes other objects or data.
-func holdsOthers(obj *unstructured.Unstructured) bool {
+// deletionCascades reports whether the deletion of an object also deletes other objects or data.
+func deletionCascades(obj *unstructured.Unstructured) bool {
 	switch obj.GroupVersionKind().GroupKind().String() {
 	case "Namespace", "PersistentVolume", "PersistentVolumeClaim", crd.Kind.String(), "APIService.apiregistration.k8s.io":
 		return true
@@ -184,16 +199,20 @@ func holdsOthers(obj *unstructured.Unstructured) bool {
 	return false
 }
 
-func keeps(obj *unstructured.Unstructured) bool {
+// hasKeepPolicy reports whether an object has the annotation "helm.sh/resource-policy: keep".
+func hasKeepPolicy(obj *unstructured.Unstructured) bool {
 	return strings.EqualFold(strings.TrimSpace(obj.GetAnnotations()[helmResourcePolicy]), "keep")
 }
 
-// annotate sets policy annotations that the object does not have under any prefix.
+// annotate sets policy annotations, by their names without the prefix. It leaves out those that the object
+// already has under any prefix.
 func annotate(manifest object.Manifest, options Options, annotations map[string]string) {
 	prefix := options.AnnotationPrefix
 	if options.FormerPolicies && prefix == object.AnnotationPrefix {
+		// An old provider has applied the hooks with this prefix. They would run again if their annotations changed.
 		prefix = object.OperatorPrefix
 	}
+
 	all := manifest.Object.GetAnnotations()
 	if all == nil {
 		all = map[string]string{}

@@ -41,23 +41,29 @@ type Placement struct {
 // IsOrderOfCRDs reports whether an apply order is one that [Place] gives to the files of a chart's folder "crds".
 func IsOrderOfCRDs(order string) bool {
 	n, err := strconv.Atoi(order)
+	// Place gives them -2*weightSpan-2, and the span is at least the usual one.
 	return err == nil && n <= -2*usualSpan-2
 }
 
-// Place says when the objects of a chart are applied (rules-helm.md, "Helm hooks"). Existing
-// annotations of the chart take precedence.
+// Place says when the objects of a chart are applied (rules-helm.md, "Helm hooks"). It turns Helm's annotations into
+// the provider's own, such as apply-order. If the chart sets one of those itself, that takes precedence.
 func Place(options Options, crds []object.Manifest, objects []Object) Placement {
-	span := usualSpan
+	// The span covers the weights of all hooks, so that the pre- hooks come before order 0 and the post- hooks after
+	// it.
+	weightSpan := usualSpan
 	for _, o := range objects {
 		if o.Settings != nil && !o.Settings.IsSkipped() {
-			span = max(span, o.Settings.offset(), -o.Settings.offset())
+			weightSpan = max(weightSpan, o.Settings.clampedWeight(), -o.Settings.clampedWeight())
 		}
 	}
+
+	// The objects in crds/ come right before the earliest possible hook. As in Helm, they are never deleted.
 	var out Placement
 	for _, crd := range crds {
-		annotate(crd, options, map[string]string{"apply-order": strconv.Itoa(-2*span - 2), "delete-policy": "orphan"})
+		annotate(crd, options, map[string]string{"apply-order": strconv.Itoa(-2*weightSpan - 2), "delete-policy": "orphan"})
 		out.Manifests = append(out.Manifests, crd)
 	}
+
 	var applied []Object
 	for _, o := range objects {
 		if o.Settings != nil {
@@ -65,69 +71,81 @@ func Place(options Options, crds []object.Manifest, objects []Object) Placement 
 				out.Notes = append(out.Notes,
 					fmt.Sprintf("%s from %s is skipped, because Helm has no hook event %s.", o.ID(), o.Origin, o.Settings.unknown))
 			}
-			out.Hooks = append(out.Hooks, deleteHooks(options, o, span)...)
-			awaitsFirstUpgrade := options.IsInstall && !o.Settings.install()
-			if !o.Settings.applied() || awaitsFirstUpgrade {
+			out.Hooks = append(out.Hooks, deleteHooks(options, o, weightSpan)...)
+
+			// Leave out the hooks that are only for tests, rollbacks or the deletion. An installation also leaves out
+			// pure upgrade hooks. But an install hook stays in an upgrade, as an inactive one.
+			awaitsFirstUpgrade := options.IsInstall && !o.Settings.onInstall()
+			if !o.Settings.onInstallOrUpgrade() || awaitsFirstUpgrade {
 				continue
 			}
-			o.Hook = stepsOf(options, o, span)
+			o.Hook = stepsOf(options, o, weightSpan)
 			o.Object = o.Object.DeepCopy()
-			annotate(o.Manifest, options, hookAnnotations(o, span))
+			annotate(o.Manifest, options, hookAnnotations(o, weightSpan))
 		}
-		if keeps(o.Object) {
+		if hasKeepPolicy(o.Object) {
 			annotate(o.Manifest, options, map[string]string{"delete-policy": "orphan"})
 		}
 		applied = append(applied, o)
 	}
+
 	out.add(applied, options.IsInstall)
 	return out
 }
 
 // stepsOf returns how a hook runs in the rendered revision. It returns nil for a hook with its own
 // reconcile-policy, which is applied like any other object.
-func stepsOf(options Options, o Object, span int) *object.Hook {
-	own := func(name string) bool {
+func stepsOf(options Options, o Object, weightSpan int) *object.Hook {
+	// chartSets reports whether the chart itself has given the hook one of the provider's annotations.
+	chartSets := func(name string) bool {
 		key, _ := object.Annotation(o.Object.GetAnnotations(), options.AnnotationPrefix, name)
 		return key != ""
 	}
-	if own("reconcile-policy") {
+	if chartSets("reconcile-policy") {
 		return nil
 	}
-	before := "pre-upgrade"
-	after := "post-upgrade"
+
+	preEvent := "pre-upgrade"
+	postEvent := "post-upgrade"
 	if options.IsInstall {
-		before = "pre-install"
-		after = "post-install"
+		preEvent = "pre-install"
+		postEvent = "post-install"
 	}
-	steps := o.Settings.describe(o.Object, own("purge-order"))
+
+	steps := o.Settings.describe(o.Object, chartSets("purge-order"))
 	// Workloads often share the account of a migration, and a new account makes the tokens of their pods invalid.
 	isAccount := o.ID().GroupKind().String() == "ServiceAccount"
-	steps.InPlace = isAccount && !steps.Temporary && !own("purge-order") && !own("update-policy")
-	for _, event := range []string{before, after} {
+	steps.InPlace = isAccount && !steps.Temporary && !chartSets("purge-order") && !chartSets("update-policy")
+
+	for _, event := range []string{preEvent, postEvent} {
 		if !o.Settings.On(event) {
 			continue
 		}
-		steps.Orders[event] = o.Settings.order(event == before, span)
+		steps.Orders[event] = o.Settings.order(event == preEvent, weightSpan)
 		key, order := object.Annotation(o.Object.GetAnnotations(), options.AnnotationPrefix, "apply-order")
 		if key != "" {
+			// The hook joins the wave that the chart names, and runs once instead of once for each event.
 			// An invalid order is refused together with the other annotations.
 			steps.Orders[event], _ = strconv.Atoi(order)
 			steps.InWave = true
 			break
 		}
 	}
+	// An install hook has no event in an upgrade.
 	steps.Inactive = len(steps.Orders) == 0
 	return steps
 }
 
-// describe returns what is the same for all events of a hook.
+// describe returns what is the same for all events of a hook. ownPurge means that the chart sets a purge-order,
+// which then decides when the object is deleted, instead of hook-succeeded.
 func (s *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *object.Hook {
 	return &object.Hook{
-		Orders:    map[string]int{},
-		Weight:    s.weight,
-		KindRank:  helmlib.KindRank(obj.GetKind()),
+		Orders:   map[string]int{},
+		Weight:   s.weight,
+		KindRank: helmlib.KindRank(obj.GetKind()),
+		// A hook that depends on other objects is ordered with them, not by its weight.
 		InWave:    obj.GetAnnotations()[component.DependsOnAnnotation] != "",
-		Temporary: slices.Contains(s.deletePolicies, "hook-succeeded") && !holdsOthers(obj) && !ownPurge,
+		Temporary: slices.Contains(s.deletePolicies, "hook-succeeded") && !deletionCascades(obj) && !ownPurge,
 	}
 }
 
@@ -135,6 +153,7 @@ func (s *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *obje
 func OfDeletion(obj *unstructured.Unstructured, policies component.Policies) *object.Hook {
 	// The items of a List have no annotations of Helm.
 	found := cmp.Or(SettingsOf(obj.Object), &Settings{})
+	// [deleteHooks] turns hook-succeeded into a purge order above 2*usualSpan. So a lower one is the chart's own.
 	ownPurge := policies.PurgeOrder != nil && *policies.PurgeOrder <= 2*usualSpan
 	return found.describe(obj, ownPurge)
 }
@@ -150,13 +169,16 @@ const (
 	asRegularObject
 )
 
+// turnOf returns when an object is applied in an installation, or else in an upgrade.
 func turnOf(o Object, install bool) turn {
 	switch {
 	case o.Settings == nil:
 		return asRegularObject
-	case !install && !o.Settings.upgrade():
+	case !install && !o.Settings.onUpgrade():
+		// This is an install hook in an upgrade. It has no orders, so it must not reach the next case.
 		return notInThisRevision
 	case o.Hook != nil && !o.Hook.InWave && slices.Max(slices.Collect(maps.Values(o.Hook.Orders))) < 0:
+		// The hook only runs at a pre- event.
 		return onlyBeforeWaves
 	}
 	return asOtherHook
@@ -170,12 +192,16 @@ func (p *Placement) add(objects []Object, install bool) {
 	for _, o := range objects {
 		highest[o.ID()] = max(highest[o.ID()], turnOf(o, install))
 	}
+
 	for _, o := range objects {
 		id := o.ID()
 		own := turnOf(o, install)
 		switch {
 		case own == notInThisRevision && (own < highest[id] || added[id]):
+			// The hook does not run, and another object has the entry for its ID. So it is left out.
 		case own == onlyBeforeWaves && own < highest[id]:
+			// For example, a ConfigMap is a pre-install hook for a migration, and also a regular object that replaces
+			// it.
 			o.Hook.SharesID = true
 			for event := range o.Hook.Orders {
 				p.Hooks = append(p.Hooks, ForEvent{Manifest: o.Manifest, Event: event})

@@ -24,6 +24,7 @@ func Tests(objects []Object) []object.Manifest {
 			cmp.Compare(helmlib.KindRank(a.Object.GetKind()), helmlib.KindRank(b.Object.GetKind())),
 		)
 	})
+
 	var manifests []object.Manifest
 	for _, o := range tests {
 		copied := object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin, Substituted: o.Substituted}
@@ -35,5 +36,5 @@ func Tests(objects []Object) []object.Manifest {
 // IsTest reports whether a live object is a test hook whose deletion deletes no other objects or data.
 func IsTest(live *unstructured.Unstructured) bool {
 	found := SettingsOf(live.Object)
-	return found != nil && found.On(Test) && !holdsOthers(live)
+	return found != nil && found.On(Test) && !deletionCascades(live)
 }

@@ -35,8 +35,10 @@ func alteredValues(source fs.FS, fetched map[string][]byte, manifests []object.M
 		}
 	}
 	if len(written.numbers) == 0 && len(written.dates) == 0 {
+		// Most sources have no such value.
 		return nil
 	}
+
 	var problems []error
 	for _, manifest := range manifests {
 		for _, found := range written.altered("", manifest.Object.Object) {
@@ -50,6 +52,7 @@ func alteredValues(source fs.FS, fetched map[string][]byte, manifests []object.M
 // alteration is a value that kustomize has changed.
 type alteration struct{ field, was, is string }
 
+// explain returns the error for the user. For a Secret, it does not quote the value.
 func (a alteration) explain(manifest object.Manifest) error {
 	if manifest.ID().GroupKind().String() == "Secret" {
 		return fmt.Errorf("%s: kustomize would change this number or date. Quote it in the manifest", a.field)
@@ -58,7 +61,7 @@ func (a alteration) explain(manifest object.Manifest) error {
 		a.field, a.was, a.is)
 }
 
-// altered returns the changed values of an object, in a fixed order.
+// altered returns the changed values in and below a field of a built object, in a fixed order.
 func (s scalars) altered(field string, value any) []alteration {
 	var found []alteration
 	switch v := value.(type) {
@@ -71,6 +74,7 @@ func (s scalars) altered(field string, value any) []alteration {
 			found = append(found, s.altered(fmt.Sprintf("%s[%d]", field, i), item)...)
 		}
 	case string:
+		// A date of the source becomes this timestamp. It only counts as changed if no file has the timestamp itself.
 		if was, ok := s.dates[v]; ok && !s.texts[v] {
 			found = append(found, alteration{field, was, v})
 		}
@@ -82,6 +86,8 @@ func (s scalars) altered(field string, value any) []alteration {
 	return found
 }
 
+// rounded returns the alteration if a number of the source is rounded to this one, and no file has this one itself.
+// text is the number as the object has it.
 func (s scalars) rounded(field string, number float64, text string) []alteration {
 	was, ok := s.numbers[number]
 	if !ok || s.texts[text] {
@@ -94,6 +100,7 @@ func (s scalars) rounded(field string, number float64, text string) []alteration
 // are not parsed.
 var suspicious = regexp.MustCompile(`(?m)(?:[:\-\[,{]\s*|^\s*)["']?(?:[-+]?\d{16,}|\d{4}-\d\d?-\d\d?)`)
 
+// scalarsOf reads the scalars of those manifests of a source that may have a long number or a date.
 func scalarsOf(source fs.FS) scalars {
 	found := scalars{numbers: map[float64]string{}, dates: map[string]string{}, texts: map[string]bool{}}
 	_ = fs.WalkDir(source, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -116,21 +123,23 @@ func (s scalars) read(text []byte) {
 		if err := decoder.Decode(&document); err != nil {
 			return
 		}
-		s.node(&document)
+		s.addNode(&document)
 	}
 }
 
-func (s scalars) node(node *yaml.Node) {
+// addNode records the scalars in and below a node.
+func (s scalars) addNode(node *yaml.Node) {
 	for _, inner := range node.Content {
-		s.node(inner)
+		s.addNode(inner)
 	}
 	if node.Kind != yaml.ScalarNode {
 		return
 	}
+
 	s.texts[node.Value] = true
 	switch node.ShortTag() {
 	case yaml.NodeTagInt, yaml.NodeTagFloat:
-		s.number(node.Value)
+		s.addNumber(node.Value)
 	case "!!timestamp":
 		var moment time.Time
 		if err := node.Decode(&moment); err == nil {
@@ -139,16 +148,20 @@ func (s scalars) node(node *yaml.Node) {
 	}
 }
 
-// number records a whole number that a float64 cannot represent.
-func (s scalars) number(text string) {
+// addNumber records a whole number that a float64 cannot represent.
+func (s scalars) addNumber(text string) {
 	exact, ok := new(big.Int).SetString(text, 0)
+	// The number has a fraction or an exponent, or it fits into the 53 bits of a float64.
 	if !ok || exact.BitLen() <= 53 {
 		return
 	}
+
 	rounded, _ := new(big.Float).SetInt(exact).Float64()
 	if math.IsInf(rounded, 0) {
+		// The number is beyond the range of a float64, so no value of an object can equal it.
 		return
 	}
+	// Some large numbers, such as powers of two, survive the conversion.
 	if back, _ := big.NewFloat(rounded).Int(nil); back.Cmp(exact) != 0 {
 		s.numbers[rounded] = text
 	}

@@ -29,18 +29,22 @@ func gitBase(list entryList, entry string) (component.GitBase, bool) {
 	if strings.HasPrefix(strings.ToLower(address), "git::") {
 		address = address[len("git::"):]
 	}
-	// This is the only way to the parser of kustomize. It names the root of a repository after a
-	// placeholder. On Windows, every path begins with that name.
+
+	// Origin.Append is the only way to kustomize's parser of URLs. For the root of a repository, it returns the
+	// placeholder "notCloned" as the path. On Windows, every path begins with it. Elsewhere, a URL that has this
+	// word names a real folder.
 	origin := new(resource.Origin).Append(address)
 	folder := filepath.ToSlash(origin.Path)
 	if runtime.GOOS == "windows" || !strings.Contains(address, "notCloned") {
 		folder = strings.TrimPrefix(folder, "notCloned")
 	}
+
 	isRemoteRepository := origin.Repo != "" && !strings.HasPrefix(origin.Repo, "file://")
 	mustBeFile := list.kind == fileEntry || list.kind == patchEntry
 	if !isRemoteRepository || mustBeFile {
 		return component.GitBase{}, false
 	}
+
 	base := component.GitBase{
 		Repository: origin.Repo,
 		Ref:        origin.Ref,
@@ -48,14 +52,18 @@ func gitBase(list entryList, entry string) (component.GitBase, bool) {
 		Submodules: hasSubmodules(address),
 	}
 	if rest, ok := strings.CutPrefix(base.Repository, "github.com:"); ok {
+		// Kustomize returns this form for ssh://github.com/org/repo, but GitHub requires the user git.
 		base.Repository = "git@github.com:" + rest
 	}
 	if list.kind == manifestEntry && mayBeFile(entry) {
+		// A URL such as https://example.org/org/repo/x can be a folder in git or a file. An ending such as .yaml
+		// settles that. Otherwise, both are possible.
 		if location, _, _ := strings.Cut(address, "?"); object.IsManifestFile(location) {
 			return component.GitBase{}, false
 		}
 		base.OrFile = address
 	}
+
 	// Kustomize takes it for a cycle if a base contains a folder that leads to it. So each has its own copy.
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %t", baseName(base, base.Path), base.Submodules))
 	base.Folder = fmt.Sprintf("%s/%x", BasesFolder, sum[:8])
@@ -68,19 +76,21 @@ func hasSubmodules(address string) bool {
 	_, query, _ := strings.Cut(address, "?")
 	values, _ := url.ParseQuery(query)
 	wanted, err := strconv.ParseBool(values.Get("submodules"))
+	// The parameter is missing or invalid if there is an error.
 	return wanted || err != nil
 }
 
-// mayBeFile reports whether an entry is an HTTP URL without any mark for the root of a repository.
+// mayBeFile reports whether an entry is an HTTP URL without any mark for the root of a repository. The marks are
+// "//" in the path, ".git", and the "_git" of Azure DevOps.
 func mayBeFile(entry string) bool {
 	parsed, err := url.Parse(strings.TrimSpace(entry))
 	if err != nil {
-		return isAddress(entry)
+		return isHTTPURL(entry)
 	}
 	marksRepository := strings.Contains(parsed.Path, "//") ||
 		strings.Contains(parsed.Path+"/", ".git/") ||
 		strings.Contains(parsed.Path, "/_git/")
-	return isAddress(entry) && !marksRepository
+	return isHTTPURL(entry) && !marksRepository
 }
 
 // baseName returns the URL of a file or folder in the repository of a base, without credentials.
@@ -95,16 +105,18 @@ func baseName(base component.GitBase, inside string) string {
 	return name
 }
 
+// publicRepository returns the URL of a base's repository without credentials. An HTTP URL also loses its query.
 func publicRepository(base component.GitBase) string {
-	if isAddress(base.Repository) {
+	if isHTTPURL(base.Repository) {
 		return withoutSecrets(base.Repository)
 	}
 	return object.StripCredentials(base.Repository)
 }
 
-// treeOf returns the root of the repository that a path belongs to: the folder of a base, or "." for
+// repositoryOf returns the root of the repository that a path belongs to: the folder of a base, or "." for
 // the source itself. inside is the path in that repository.
-func treeOf(name string) (root, inside string) {
+func repositoryOf(name string) (root, inside string) {
+	// The files of a base have paths such as .component-bases/HASH/deploy/app.yaml.
 	parts := strings.SplitN(name+"/", "/", 3)
 	if len(parts) < 3 || parts[0] != BasesFolder {
 		return ".", name
@@ -114,8 +126,9 @@ func treeOf(name string) (root, inside string) {
 
 // leavesBase reports whether a path in a kustomization of a base in git leads outside its repository.
 func leavesBase(folder, entry string) bool {
-	root, inside := treeOf(folder)
+	root, inside := repositoryOf(folder)
 	entry = filepath.ToSlash(entry)
+	// The root "." is the source itself, which is no base.
 	return root != "." && (path.IsAbs(entry) || !fs.ValidPath(path.Join(inside, entry)))
 }
 
@@ -124,7 +137,7 @@ type gitBases map[string]component.GitBase
 
 // nameOf returns the URL of a file that belongs to a base.
 func (b gitBases) nameOf(file string) (string, bool) {
-	root, inside := treeOf(file)
+	root, inside := repositoryOf(file)
 	base, found := b[root]
 	return baseName(base, inside), found
 }
@@ -149,7 +162,9 @@ func (b gitBases) restoreOrigins(root string, built *resource.Resource) error {
 			}
 		}
 	}
-	// An annotation that cannot be read comes from the manifest, and stays.
+
+	// The annotation of the transformers has an origin for each. If it cannot be read, it comes from the manifest, and
+	// stays.
 	steps, _ := built.GetTransformations()
 	restored := false
 	for _, step := range steps {
@@ -161,6 +176,8 @@ func (b gitBases) restoreOrigins(root string, built *resource.Resource) error {
 	if !restored {
 		return nil
 	}
+
+	// Kustomize can only append to that annotation, so it is written again from the start.
 	err = built.ClearTransformations()
 	for i := 0; err == nil && i < len(steps); i++ {
 		err = built.AddTransformation(steps[i])
@@ -168,13 +185,15 @@ func (b gitBases) restoreOrigins(root string, built *resource.Resource) error {
 	return err
 }
 
-// restore corrects one origin, and reports whether it has changed.
+// restore corrects one origin, and reports whether it has changed. Its paths are relative to root. If one leads into
+// the folder of a base, the origin gets the repository, the ref and the path in that repository.
 func (b gitBases) restore(root string, origin *resource.Origin) bool {
 	before := *origin
 	origin.Path = filepath.ToSlash(origin.Path)
 	origin.ConfiguredIn = filepath.ToSlash(origin.ConfiguredIn)
+
 	for _, file := range []*string{&origin.Path, &origin.ConfiguredIn} {
-		folder, inside := treeOf(path.Join(root, *file))
+		folder, inside := repositoryOf(path.Join(root, *file))
 		if base, found := b[folder]; found {
 			*file = inside
 			origin.Repo = publicRepository(base)

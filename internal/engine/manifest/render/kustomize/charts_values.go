@@ -17,11 +17,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 )
 
-// entryValues returns the values that kustomize passes to Helm for an entry of helmCharts.
+// entryValues returns the values that kustomize passes to Helm for an entry of helmCharts. It begins with valuesFile,
+// or else the chart's values.yaml, and combines that with valuesInline. Each of additionalValuesFiles overrides the
+// result.
 func entryValues(files fs.FS, folder, chart string, entry types.HelmChart) (map[string]any, error) {
 	if !slices.Contains([]string{"", "override", "merge", "replace"}, entry.ValuesMerge) {
 		return nil, fmt.Errorf("valuesMerge is %q, but must be override, merge or replace", entry.ValuesMerge)
 	}
+
 	first := path.Join(chart, "values.yaml")
 	if entry.ValuesFile != "" {
 		first = path.Join(folder, entry.ValuesFile)
@@ -33,6 +36,7 @@ func entryValues(files fs.FS, folder, chart string, entry types.HelmChart) (map[
 	if err != nil {
 		return nil, err
 	}
+
 	for _, name := range entry.AdditionalValuesFiles {
 		more, err := valuesIn(files, path.Join(folder, name))
 		if err != nil {
@@ -59,6 +63,8 @@ func valuesIn(files fs.FS, name string) (map[string]any, error) {
 	return helm.Values(values), nil
 }
 
+// withInline combines the values of a file with valuesInline, as valuesMerge says. With "override", which is the
+// default, the inline values win. With "merge", those of the file win, and "replace" ignores the file.
 func withInline(values map[string]any, entry types.HelmChart) (map[string]any, error) {
 	weak := values
 	strong := entry.ValuesInline
@@ -68,6 +74,7 @@ func withInline(values map[string]any, entry types.HelmChart) (map[string]any, e
 	case "merge":
 		weak, strong = strong, weak
 	}
+
 	under, errUnder := yaml.FromMap(weak)
 	over, errOver := yaml.FromMap(strong)
 	if err := errors.Join(errUnder, errOver); err != nil {

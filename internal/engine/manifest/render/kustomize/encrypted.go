@@ -9,7 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
-// findEncrypted notes the sources of secret generators that nothing has decrypted.
+// findEncrypted notes the files of secret generators that are still encrypted with SOPS.
 func (s *survey) findEncrypted(folder string, k *types.Kustomization) {
 	add := func(to object.EncryptedFiles, entry string) {
 		file := path.Join(folder, entry)
@@ -26,7 +26,8 @@ func (s *survey) findEncrypted(folder string, k *types.Kustomization) {
 	}
 }
 
-// refuseCiphertext keeps ciphertext from replacing a password. A whole file passes, because an application may decrypt it.
+// refuseCiphertext returns an error for each Secret with variables from an encrypted file in envs, because their
+// ciphertext would replace passwords. A whole file in the field files passes, because an application may decrypt it.
 func (s *survey) refuseCiphertext(manifests []object.Manifest) (problems []error) {
 	for _, manifest := range manifests {
 		for _, file := range s.encryptedEnvs.In(manifest.Object) {

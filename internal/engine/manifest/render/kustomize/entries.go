@@ -26,6 +26,7 @@ const (
 
 const generatorFields = "configMapGenerator and secretGenerator"
 
+// entryList is the paths and URLs in one field of a kustomization file.
 type entryList struct {
 	field   string
 	kind    entryKind
@@ -54,6 +55,7 @@ func entriesOf(k *types.Kustomization) []entryList {
 			generated = append(generated, withoutKey(file))
 		}
 	}
+
 	return []entryList{
 		{"resources", manifestEntry, k.Resources},
 		{"components", folderEntry, k.Components},
@@ -75,18 +77,22 @@ func entriesOf(k *types.Kustomization) []entryList {
 func GeneratorFiles(text []byte) (entries []string, all bool) {
 	k := new(types.Kustomization)
 	if object.CheckAliases(text) != nil || k.Unmarshal(text) != nil {
-		// The file is still a template.
+		// The file cannot be parsed, usually because it is still a template. It only reads no file for certain if it
+		// mentions no generator.
 		return nil, !bytes.Contains(bytes.ToLower(text), []byte("generator"))
 	}
 	k.FixKustomization()
+
 	for _, list := range entriesOf(k) {
 		if list.field == generatorFields {
 			entries = list.entries
 		}
 	}
+	// The plugins under generators can read any other file.
 	return entries, len(k.Generators) == 0
 }
 
+// generatorArgs returns the entries of configMapGenerator and secretGenerator.
 func generatorArgs(k *types.Kustomization) []types.GeneratorArgs {
 	var all []types.GeneratorArgs
 	for _, args := range k.ConfigMapGenerator {
@@ -98,16 +104,18 @@ func generatorArgs(k *types.Kustomization) []types.GeneratorArgs {
 	return all
 }
 
+// userAtHost matches the beginning of an address such as git@example.org:team/shop.
 var userAtHost = regexp.MustCompile(`^[a-z][a-z0-9-]*@`)
 
 // isRemote reports whether kustomize would look for an entry on the network. Files of the source
 // take precedence over repositories, because the name of a file may look like the address of a
 // user.
 func isRemote(fsys fs.FS, entry, target string) bool {
-	return isAddress(entry) || (isRepository(entry) && !tree.Exists(fsys, target))
+	return isHTTPURL(entry) || (isRepository(entry) && !tree.Exists(fsys, target))
 }
 
-func isAddress(entry string) bool {
+// isHTTPURL reports whether an entry begins with http: or https:.
+func isHTTPURL(entry string) bool {
 	scheme, _, ok := strings.Cut(strings.ToLower(strings.TrimSpace(entry)), ":")
 	return ok && (scheme == "http" || scheme == "https")
 }
@@ -127,7 +135,8 @@ func isRepository(entry string) bool {
 var pathFields = []string{"path", "paths", "file", "files", "env", "envs", "targetFilePath", "valuesFile", "additionalValuesFiles",
 	"argsFromFile"}
 
-// pluginPaths returns the paths and addresses in the settings of a plugin, in order.
+// pluginPaths returns the sorted paths and addresses in the settings of a plugin. field is the key that has the value,
+// or its list; empty for the settings as a whole.
 func pluginPaths(field string, value any) []string {
 	var found []string
 	switch v := value.(type) {

@@ -49,20 +49,22 @@ var windowsPath = regexp.MustCompile(regexp.QuoteMeta(`\`+sourceRoot[1:]) + `[^'
 
 // kustomizeError makes a message of kustomize readable: it contains the ids of objects and the
 // files that define them.
-func kustomizeError(seen *survey, err error) error {
-	text := windowsPath.ReplaceAllStringFunc(namesForObjects(seen, err.Error()), filepath.ToSlash)
+func kustomizeError(surveyed *survey, err error) error {
+	text := windowsPath.ReplaceAllStringFunc(namesForObjects(surveyed, err.Error()), filepath.ToSlash)
 	for _, noise := range kustomizeNoise {
 		text = noise.pattern.ReplaceAllString(text, noise.replacement)
 	}
-	text = seen.bases.urlsFor(text)
+
+	// Kustomize has seen bases in git, templates and downloads under other names than the user knows.
+	text = surveyed.bases.urlsFor(text)
 	text = strings.TrimSpace(spec.Shorten(text))
-	text = namesOfTemplates(seen.src, text)
-	text = seen.remotes.addressesFor(text)
-	return &object.Error{Origin: seen.root(), Err: errors.New(text)}
+	text = namesOfTemplates(surveyed.src, text)
+	text = surveyed.remotes.addressesFor(text)
+	return &object.Error{Origin: surveyed.rootOrigin(), Err: errors.New(text)}
 }
 
-// namesForObjects replaces objects, which kustomize prints as JSON, by their names.
-func namesForObjects(seen *survey, text string) string {
+// namesForObjects replaces objects, which kustomize prints as JSON, by their names. They are long, and may be Secrets.
+func namesForObjects(surveyed *survey, text string) string {
 	var out strings.Builder
 	for text != "" {
 		start := strings.IndexAny(text, "{[")
@@ -71,15 +73,18 @@ func namesForObjects(seen *survey, text string) string {
 		}
 		out.WriteString(text[:start])
 		text = text[start:]
+
 		decoder := json.NewDecoder(strings.NewReader(text))
 		var value any
 		if err := decoder.Decode(&value); err != nil {
+			// This bracket begins no JSON, so the search continues after it.
 			out.WriteByte(text[0])
 			text = text[1:]
 			continue
 		}
+
 		length := decoder.InputOffset()
-		if names := objectNames(seen, value); names != "" {
+		if names := objectNames(surveyed, value); names != "" {
 			out.WriteString(names)
 			if strings.HasPrefix(text[length:], " {") {
 				out.WriteString(" and") // the next object of a list
@@ -92,13 +97,13 @@ func namesForObjects(seen *survey, text string) string {
 	return out.String() + text
 }
 
-// objectNames returns the names of objects, with their previous names and their files. It returns
-// an empty text if the value is not an object.
-func objectNames(seen *survey, value any) string {
+// objectNames returns the name of a Kubernetes object or of a list of them, with their previous names and their files.
+// It returns an empty text for any other JSON value.
+func objectNames(surveyed *survey, value any) string {
 	if items, ok := value.([]any); ok {
 		var names []string
 		for _, item := range items {
-			name := objectNames(seen, item)
+			name := objectNames(surveyed, item)
 			if name == "" {
 				return ""
 			}
@@ -106,28 +111,33 @@ func objectNames(seen *survey, value any) string {
 		}
 		return strings.Join(names, " and ")
 	}
+
 	content, _ := value.(map[string]any)
 	found, err := object.FromMap(object.Origin{}, content)
 	if err != nil || len(found) != 1 {
 		return ""
 	}
+
+	// Kustomize notes in annotations what an object was called before a prefix or a namespace was applied. It notes
+	// "default" for an object without a namespace.
 	id := found[0].ID()
 	before := id
 	annotations := found[0].Object.GetAnnotations()
-	if name := previous(annotations, "previousNames"); name != "" {
+	if name := firstInAnnotation(annotations, "previousNames"); name != "" {
 		before.Name = name
 	}
-	if namespace := previous(annotations, "previousNamespaces"); namespace != "" && namespace != "default" {
+	if namespace := firstInAnnotation(annotations, "previousNamespaces"); namespace != "" && namespace != "default" {
 		before.Namespace = namespace
 	}
+
 	if before == id {
-		return fmt.Sprintf("%s (from %s)", id, seen.origin(id))
+		return fmt.Sprintf("%s (from %s)", id, surveyed.originOf(id))
 	}
-	return fmt.Sprintf("%s (%s in %s)", id, before, seen.origin(before))
+	return fmt.Sprintf("%s (%s in %s)", id, before, surveyed.originOf(before))
 }
 
-// previous returns the first value of an annotation of kustomize.
-func previous(annotations map[string]string, name string) string {
+// firstInAnnotation returns the first value of an annotation of kustomize.
+func firstInAnnotation(annotations map[string]string, name string) string {
 	first, _, _ := strings.Cut(annotations["internal.config.kubernetes.io/"+name], ",")
 	return first
 }

@@ -31,9 +31,9 @@ type sourceFiles struct {
 
 var _ filesys.FileSystem = sourceFiles{}
 
-// inner turns a path of kustomize, which has backslashes on Windows, into one of the source. It returns
+// sourcePath turns a path of kustomize, which has backslashes on Windows, into one of the source. It returns
 // an empty text for a path outside the source.
-func inner(name string) string {
+func sourcePath(name string) string {
 	name = path.Clean(filepath.ToSlash(name))
 	if name == sourceRoot {
 		return "."
@@ -45,7 +45,9 @@ func inner(name string) string {
 	return rest
 }
 
-func (s sourceFiles) stat(name string) (fs.FileInfo, error) { return fs.Stat(s.source, inner(name)) }
+func (s sourceFiles) stat(name string) (fs.FileInfo, error) {
+	return fs.Stat(s.source, sourcePath(name))
+}
 
 // IsDir implements [filesys.FileSystem].
 func (s sourceFiles) IsDir(name string) bool {
@@ -59,22 +61,26 @@ func (s sourceFiles) Exists(name string) bool {
 	return err == nil || s.isFetched(name)
 }
 
-func (s sourceFiles) isFetched(name string) bool { return s.fetched[inner(name)] != nil }
+func (s sourceFiles) isFetched(name string) bool { return s.fetched[sourcePath(name)] != nil }
 
-// ReadFile implements [filesys.FileSystem].
+// ReadFile implements [filesys.FileSystem]. It refuses YAML whose aliases would take too much memory. In a
+// kustomization file, it makes all entries local paths, so that kustomize never runs git.
 func (s sourceFiles) ReadFile(name string) ([]byte, error) {
 	switch _, file, err := s.CleanedAbs(name); {
 	case err != nil:
 		return nil, err
 	case file == "":
+		// The path is a folder.
 		return nil, fmt.Errorf("'%s' must resolve to a file", name)
 	}
-	name = inner(name)
+
+	name = sourcePath(name)
 	text := s.fetched[name]
 	err := error(nil)
 	if text == nil {
 		text, err = fs.ReadFile(s.source, name)
 	}
+
 	if err == nil && object.IsYAMLFile(name) {
 		err = object.CheckAliases(text)
 	}
@@ -86,7 +92,7 @@ func (s sourceFiles) ReadFile(name string) ([]byte, error) {
 
 // ReadDir implements [filesys.FileSystem].
 func (s sourceFiles) ReadDir(name string) ([]string, error) {
-	entries, err := fs.ReadDir(s.source, inner(name))
+	entries, err := fs.ReadDir(s.source, sourcePath(name))
 	names := make([]string, len(entries))
 	for i, entry := range entries {
 		names[i] = entry.Name()
@@ -100,6 +106,7 @@ func (s sourceFiles) CleanedAbs(name string) (filesys.ConfirmedDir, string, erro
 	info, err := s.stat(name)
 	switch {
 	case s.isFetched(name):
+		// A downloaded file is not in the source, so the error of stat does not count.
 		return filesys.ConfirmedDir(filepath.Dir(clean)), filepath.Base(clean), nil
 	case err != nil:
 		return "", "", fmt.Errorf("'%s' doesn't exist", name)
@@ -112,7 +119,7 @@ func (s sourceFiles) CleanedAbs(name string) (filesys.ConfirmedDir, string, erro
 
 // Glob implements [filesys.FileSystem].
 func (s sourceFiles) Glob(pattern string) ([]string, error) {
-	found, err := fs.Glob(s.source, inner(pattern))
+	found, err := fs.Glob(s.source, sourcePath(pattern))
 	for i, name := range found {
 		found[i] = path.Join(sourceRoot, name)
 	}
@@ -121,7 +128,7 @@ func (s sourceFiles) Glob(pattern string) ([]string, error) {
 
 // Walk implements [filesys.FileSystem].
 func (s sourceFiles) Walk(name string, visit filepath.WalkFunc) error {
-	return fs.WalkDir(s.source, inner(name), func(name string, entry fs.DirEntry, err error) error {
+	return fs.WalkDir(s.source, sourcePath(name), func(name string, entry fs.DirEntry, err error) error {
 		var info fs.FileInfo
 		if err == nil {
 			info, err = entry.Info()

@@ -24,15 +24,19 @@ import (
 // Render runs kustomize on the files of the source, in memory and without plugins.
 // Remote files are either rejected or downloaded before.
 func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree) (*spec.Output, error) {
-	seen, out, err := kustomizationPass(ctx, cache, in, src, time.Time{})
+	surveyed, out, err := kustomizationPass(ctx, cache, in, src, time.Time{})
 	if err != nil {
 		return out, err
 	}
-	out.Encrypted = seen.encryptedFiles
-	if in.ForComparison || seen.charts.Repeatable {
+	out.Encrypted = surveyed.encryptedFiles
+	// Only charts can make two builds differ.
+	if in.ForComparison || surveyed.charts.Repeatable {
 		return out, nil
 	}
-	in.Unlike = seen.charts.Generated
+
+	// A chart of helmCharts has generated a new value, such as a password. A second pass with other values and at
+	// another time shows which fields depend on it.
+	in.Unlike = surveyed.charts.Generated
 	_, again, err := kustomizationPass(ctx, cache, in, src, spec.OtherTime(time.Now()))
 	if err != nil {
 		return nil, err
@@ -45,49 +49,56 @@ func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree
 func kustomizationPass(
 	ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree, clock time.Time,
 ) (*survey, *spec.Output, error) {
-	seen := newSurvey(ctx, cache, in, src, clock)
-	manifests, err := buildObjects(ctx, seen)
+	surveyed := newSurvey(ctx, cache, in, src, clock)
+	manifests, err := buildObjects(ctx, surveyed)
 	if err != nil && len(manifests) == 0 {
-		return seen, nil, err
+		return surveyed, nil, err
 	}
+
+	// If only some objects have problems, the others may show more.
 	incomplete := err != nil
-	if seen.charts.ChartName != "" {
-		out, invalid := seen.charts.finish(ctx, in, manifests, incomplete)
-		return seen, out, errors.Join(err, invalid)
+	if surveyed.charts.ChartName != "" {
+		// The kustomization has helmCharts, whose hooks and CRDs need their places.
+		out, invalid := surveyed.charts.finish(ctx, in, manifests, incomplete)
+		return surveyed, out, errors.Join(err, invalid)
 	}
 	manifests, problems := spec.Finish(ctx, in, manifests, incomplete)
-	out := &spec.Output{Manifests: manifests, Unused: seen.notes}
-	return seen, out, errors.Join(append([]error{err}, problems...)...)
+	out := &spec.Output{Manifests: manifests, Unused: surveyed.notes}
+	return surveyed, out, errors.Join(append([]error{err}, problems...)...)
 }
 
 // buildObjects returns the objects of a kustomization as kustomize prints them, without those that
 // have problems, and all problems.
-func buildObjects(ctx context.Context, seen *survey) ([]object.Manifest, error) {
-	src := seen.src
-	problems := seen.problems
+func buildObjects(ctx context.Context, surveyed *survey) ([]object.Manifest, error) {
+	src := surveyed.src
+	problems := surveyed.problems
 	if len(problems) > 0 {
+		// The survey has found problems, of which kustomize would report one at most.
 		return nil, errors.Join(problems...)
 	}
-	result, err := runKustomize(ctx, src, seen.remotes.files)
+
+	result, err := runKustomize(ctx, src, surveyed.remotes.files)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
 	if err != nil {
-		return nil, kustomizeError(seen, err)
+		return nil, kustomizeError(surveyed, err)
 	}
-	manifests, problems := resourcesOf(seen, result)
-	problems = append(problems, alteredValues(src.FS, seen.remotes.files, manifests)...)
-	problems = append(problems, seen.refuseCiphertext(manifests)...)
+
+	manifests, problems := resourcesOf(surveyed, result)
+	problems = append(problems, alteredValues(src.FS, surveyed.remotes.files, manifests)...)
+	problems = append(problems, surveyed.refuseCiphertext(manifests)...)
 	return manifests, errors.Join(problems...)
 }
 
-// runKustomize builds the kustomization. It cannot be interrupted: if ctx ends, the build continues,
-// but its result is ignored.
+// runKustomize builds the kustomization. fetched are files that replace or add to those of the source.
+// The build cannot be interrupted: if ctx ends, it continues, but its result is ignored.
 func runKustomize(ctx context.Context, src tree.Tree, fetched map[string][]byte) (resmap.ResMap, error) {
 	options := krusty.MakeDefaultOptions()
 	options.PluginConfig = types.DisabledPluginConfig()
-	// The file system has nothing but the source.
+	// A kustomization may name files outside its folder, because the file system has nothing but the source.
 	options.LoadRestrictions = types.LoadRestrictionsNone
+
 	type outcome struct {
 		result resmap.ResMap
 		err    error
@@ -119,7 +130,7 @@ func build(options *krusty.Options, files filesys.FileSystem, folder string) (re
 
 // resourcesOf returns the objects of a build, in its order. It encodes each object as JSON, like
 // kustomize does, so that dates, booleans and whole numbers are those of `kustomize build`.
-func resourcesOf(seen *survey, result resmap.ResMap) ([]object.Manifest, []error) {
+func resourcesOf(surveyed *survey, result resmap.ResMap) ([]object.Manifest, []error) {
 	var manifests []object.Manifest
 	var problems []error
 	for _, resource := range result.Resources() {
@@ -129,13 +140,15 @@ func resourcesOf(seen *survey, result resmap.ResMap) ([]object.Manifest, []error
 			Namespace: resource.GetNamespace(),
 			Name:      resource.GetName(),
 		}
-		where := seen.origin(id)
-		if err := seen.bases.restoreOrigins(seen.src.Root(), resource); err != nil {
+		where := surveyed.originOf(id)
+		if err := surveyed.bases.restoreOrigins(surveyed.src.Root(), resource); err != nil {
 			problems = append(problems, &object.Error{ID: id, Origin: where, Err: err})
 		}
+
 		found, err := manifestsOf(where, resource)
 		if err != nil {
 			if _, ok := errors.AsType[*object.Error](err); !ok {
+				// The errors of the encoder and the parser do not name the object.
 				err = &object.Error{ID: id, Origin: where, Err: errors.New(spec.ParserMessage(err))}
 			}
 			problems = append(problems, object.Problems(err)...)
@@ -146,6 +159,7 @@ func resourcesOf(seen *survey, result resmap.ResMap) ([]object.Manifest, []error
 	return manifests, problems
 }
 
+// manifestsOf converts a resource of kustomize into a manifest, or into several if it is a List.
 func manifestsOf(where object.Origin, resource interface{ MarshalJSON() ([]byte, error) }) ([]object.Manifest, error) {
 	text, err := resource.MarshalJSON()
 	if err != nil {

@@ -20,6 +20,7 @@ func localEntries(text []byte) []byte {
 		return text
 	}
 	k.FixKustomization()
+
 	for _, entries := range [][]string{k.Resources, k.Components} {
 		for i, entry := range entries {
 			entries[i] = localEntry(entry)
@@ -32,6 +33,7 @@ func localEntries(text []byte) []byte {
 			}
 		}
 	}
+
 	local, err := json.Marshal(k)
 	if err != nil {
 		return text
@@ -39,6 +41,8 @@ func localEntries(text []byte) []byte {
 	return local
 }
 
+// localEntry makes an entry begin with "./". One that is empty or begins with "../" cannot look like a repository, and
+// stays as it is.
 func localEntry(entry string) string {
 	if entry == "" || strings.HasPrefix(entry, "../") {
 		return entry

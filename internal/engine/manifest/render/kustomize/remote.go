@@ -30,20 +30,27 @@ type remotes struct {
 	addresses map[string]string
 }
 
-// remote checks an entry that is not in the source.
-func (s *survey) remote(folder, file string, list entryList, entry string) {
+// resolveRemote handles an entry of a kustomization file that is a URL. It replaces the URL by the path of a base in
+// git or of a downloaded file, or notes a problem.
+//
+// The order of the cases matters, because a URL can be both. A base that the source already has comes first. A file is
+// only downloaded after all reasons to refuse it.
+func (s *survey) resolveRemote(folder, file string, list entryList, entry string) {
 	base, isBase := gitBase(list, entry)
 	var err error
+	// Fetch is only set with allow_remote_bases.
 	allowed := s.in.Fetch != nil
 	switch {
 	case allowed && isBase && tree.KustomizationFile(s.src.FS, path.Join(base.Folder, base.Path)) != "":
-		err = s.base(folder, file, entry, base)
+		err = s.visitBase(folder, file, entry, base)
 	case !mayBeFile(entry) || (isBase && base.OrFile == ""):
-		err = s.missingBase(list, entry, isBase)
+		// The URL cannot be a file, and no base was downloaded for it.
+		err = s.missingBaseError(list, entry, isBase)
 	case !allowed:
-		err = fmt.Errorf("%w, or set allow_remote_bases = true", onNetwork(list.field, entry))
+		err = fmt.Errorf("%w, or set allow_remote_bases = true", remoteFileError(list.field, entry))
 	case list.kind != manifestEntry:
-		err = fmt.Errorf("%w, because allow_remote_bases only applies to resources and to folders in git", onNetwork(list.field, entry))
+		// The entry is not under resources, but a patch or the file of a generator, for example.
+		err = fmt.Errorf("%w, because allow_remote_bases only applies to resources and to folders in git", remoteFileError(list.field, entry))
 	default:
 		if err = s.fetchInto(folder, file, entry); err != nil {
 			err = fmt.Errorf("%s: %q cannot be read: %w", list.field, withoutSecrets(entry), err)
@@ -54,20 +61,21 @@ func (s *survey) remote(folder, file string, list entryList, entry string) {
 	}
 }
 
-// base checks a base in git, and shows kustomize its folder instead of its URL.
-func (s *survey) base(folder, file, entry string, base component.GitBase) error {
+// visitBase checks a base in git, and shows kustomize its folder instead of its URL.
+func (s *survey) visitBase(folder, file, entry string, base component.GitBase) error {
 	s.bases[base.Folder] = base
 	target := path.Join(base.Folder, base.Path)
 	relative, err := filepath.Rel(folder, target)
 	if err != nil {
 		return err
 	}
-	s.folder(target)
-	return s.rename(file, entry, filepath.ToSlash(relative))
+	s.visitFolder(target)
+	return s.replaceEntry(file, entry, filepath.ToSlash(relative))
 }
 
-// missingBase returns the error for a repository that has not been downloaded.
-func (s *survey) missingBase(list entryList, entry string, isBase bool) error {
+// missingBaseError returns the error for a repository that has not been downloaded. isBase is false if the entry cannot
+// be a base at all. If it can and bases are allowed, a template must have computed its URL.
+func (s *survey) missingBaseError(list entryList, entry string, isBase bool) error {
 	advice := "Write its URL without templates, so that the provider can download it before it evaluates them"
 	switch {
 	case !isBase:
@@ -88,6 +96,7 @@ func MayBeManifests(text []byte) bool {
 func withoutSecrets(entry string) string {
 	parsed, err := url.Parse(strings.TrimSpace(entry))
 	if err != nil {
+		// It is not known where the credentials are, so nothing of it is shown.
 		return "the address"
 	}
 	return parsed.Scheme + "://" + parsed.Host + parsed.Path
@@ -99,17 +108,21 @@ func (s *survey) fetchInto(folder, file, entry string) error {
 	text, err := s.in.Fetch(s.remotes.ctx, strings.TrimSpace(entry))
 	text = object.UTF8(text)
 	if err == nil {
+		// Kustomize would silently drop a document after the end marker "...".
 		err = object.CheckEndMarks(text)
 	}
 	if err != nil {
 		return err
 	}
+
 	name := path.Join(folder, fmt.Sprintf("component-remote-%d.yaml", len(s.remotes.addresses)+1))
-	if err := s.rename(file, entry, path.Base(name)); err != nil {
+	if err := s.replaceEntry(file, entry, path.Base(name)); err != nil {
 		return err
 	}
 	s.remotes.files[name] = text
 	s.remotes.addresses[name] = withoutSecrets(entry)
+
+	// Problems and objects are noted under the URL, which the user knows.
 	found, err := object.Decode(object.Origin{File: withoutSecrets(entry)}, tree.QuoteWords(text))
 	s.problems = append(s.problems, object.Problems(err)...)
 	for _, manifest := range found {
@@ -118,20 +131,24 @@ func (s *survey) fetchInto(folder, file, entry string) error {
 	return nil
 }
 
-// rename replaces the first entry with an address in a kustomization file by a path.
-func (s *survey) rename(file, entry, name string) error {
+// replaceEntry replaces the first entry with an address in a kustomization file by a path. The source stays as it is,
+// and kustomize reads the changed copy.
+func (s *survey) replaceEntry(file, entry, name string) error {
 	var k types.Kustomization
 	text, err := s.readFile(file)
 	if err := errors.Join(err, k.Unmarshal(text)); err != nil {
 		return err
 	}
 	k.FixKustomization()
+
 	for _, list := range entriesOf(&k) {
 		if at := slices.Index(list.entries, entry); at >= 0 {
+			// The lists in which a URL is allowed share their memory with k.
 			list.entries[at] = name
 			break
 		}
 	}
+
 	s.remotes.files[file], err = json.Marshal(k)
 	return err
 }

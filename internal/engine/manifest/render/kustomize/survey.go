@@ -25,7 +25,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 )
 
-// survey contains information from the files of a kustomization before the build.
+// survey contains what a walk through the files of a kustomization finds before the build. That is their problems,
+// the file of each object, and local replacements for remote files and charts.
 type survey struct {
 	cache    *helm.Cache
 	in       spec.Input
@@ -41,8 +42,9 @@ type survey struct {
 	encryptedEnvs, encryptedFiles object.EncryptedFiles
 	// namespace is that of the current kustomization, or of the nearest one that leads to it.
 	namespace string
-	// plugging is the folder of the kustomization whose plugins are being read; empty outside of them.
-	plugging string
+	// pluginFolder is the folder of the kustomization whose generators, transformers or validators are being read. The
+	// paths in their settings are relative to it. It is empty outside of them.
+	pluginFolder string
 }
 
 // writtenObject is an object in a file of the source, before kustomize changes its name or
@@ -60,14 +62,17 @@ func newSurvey(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.T
 	s.src.URLOf = s.bases.nameOf
 	s.remotes = remotes{ctx: ctx, files: map[string][]byte{}, addresses: map[string]string{}}
 	s.charts = charts{namespaces: map[string]string{}, crds: map[object.ID]bool{}, clock: clock}
+	// Each chart adds to these. Without a prefix, rescoped only copies the stored values.
 	s.charts.Repeatable = true
 	s.charts.Generated = rescoped(in.Generated, "", "")
 	s.encryptedEnvs = object.EncryptedFiles{}
 	s.encryptedFiles = object.EncryptedFiles{}
-	s.folder(src.Root())
+
+	s.visitFolder(src.Root())
 	return s
 }
 
+// refuse notes a problem in a file. The survey continues.
 func (s *survey) refuse(file string, err error) {
 	s.problems = append(s.problems, s.src.Locate(&object.Error{Origin: s.src.Origin(file), Err: err}, file))
 }
@@ -80,13 +85,14 @@ func (s *survey) readFile(name string) ([]byte, error) {
 	return fs.ReadFile(s.src.FS, name)
 }
 
-// folder checks the kustomization in a folder.
-func (s *survey) folder(folder string) {
+// visitFolder checks the kustomization in a folder and all that it refers to, and renders its helmCharts.
+func (s *survey) visitFolder(folder string) {
 	if s.visited[folder] {
 		s.revisit(folder)
 		return
 	}
 	s.visited[folder] = true
+
 	file := tree.KustomizationFile(s.src.FS, folder)
 	text, err := fs.ReadFile(s.src.FS, file)
 	if err != nil {
@@ -98,82 +104,101 @@ func (s *survey) folder(folder string) {
 			s.refuse(other, fmt.Errorf("the folder has another kustomization file, %s. Remove one of them", path.Base(file)))
 		}
 	}
+
 	var k types.Kustomization
 	if err := k.Unmarshal(text); err != nil {
+		// Kustomize converts the YAML to JSON, so its message is about JSON and Go types.
 		message := strings.ReplaceAll(object.WithTypingAdvice(err, text).Error(), "json: ", "")
 		message = wrongType.ReplaceAllString(message, "$2 must be a $3, not a $1")
 		s.refuse(file, errors.New(spec.Shorten(message)))
 		return
 	}
 	k.FixKustomization()
-	outer := s.namespace
-	inheriting := s.charts.inheriting
-	s.namespace = cmp.Or(k.Namespace, outer)
+
+	// The namespace applies to all kustomizations and charts below this one that have none.
+	outerNamespace := s.namespace
+	inheritingBefore := s.charts.inheriting
+	s.namespace = cmp.Or(k.Namespace, outerNamespace)
 	for _, list := range entriesOf(&k) {
-		plugging := s.plugging
+		outerPluginFolder := s.pluginFolder
 		if list.kind == pluginEntry {
-			s.plugging = folder
+			s.pluginFolder = folder
 		}
 		for _, entry := range list.entries {
-			s.entry(folder, file, list, entry)
+			s.visitEntry(folder, file, list, entry)
 		}
-		s.plugging = plugging
+		s.pluginFolder = outerPluginFolder
 	}
-	s.generated(file, &k)
-	s.envFiles(folder, &k)
+
+	s.noteGeneratedObjects(file, &k)
+	s.checkEnvFiles(folder, &k)
 	s.findEncrypted(folder, &k)
+	// A kustomization file that the provider has generated leaves out manifests such as a.json.
 	s.notes = append(s.notes, plain.Unlisted(s.in, s.src, file)...)
 	if len(k.HelmCharts) > 0 {
 		if err := s.inflate(folder, file); err != nil {
 			s.refuse(file, fmt.Errorf("helmCharts: %w", err))
 		}
 	}
-	s.namespace = outer
+
+	s.namespace = outerNamespace
 	if k.Namespace != "" {
-		s.charts.inheriting = inheriting
-	} else if s.charts.inheriting > inheriting {
-		s.charts.namespaces[folder] = outer
+		// The charts below this folder get its namespace, so they do not depend on the overlays further out.
+		s.charts.inheriting = inheritingBefore
+	} else if s.charts.inheriting > inheritingBefore {
+		// A chart in or below this folder has got the outer namespace. If another overlay uses the folder, it needs the
+		// same.
+		s.charts.namespaces[folder] = outerNamespace
 	}
 }
 
 // wrongType matches the error of Go's JSON parser for a field of the wrong type.
 var wrongType = regexp.MustCompile(`cannot unmarshal (\w+) into Go struct field \w+\.(\S+) of type (\S+)`)
 
-// entry checks the target of one entry.
-func (s *survey) entry(folder, file string, list entryList, entry string) {
+// visitEntry checks the target of one entry in a kustomization file.
+//
+// The order of the cases matters. First come the entries that are no paths, then the paths that must not be followed,
+// and only then those that exist.
+func (s *survey) visitEntry(folder, file string, list entryList, entry string) {
 	inline := strings.Contains(entry, "\n") && (list.kind == pluginEntry || list.kind == patchEntry)
 	target := path.Join(folder, entry)
 	switch {
 	case entry == "" && list.kind == fileEntry, inline && list.kind == patchEntry:
+		// An optional path is not set, or the entry is the patch itself. Neither refers to a file.
 	case inline:
-		s.pluginSettings(file, []byte(entry))
+		s.checkPlugins(file, []byte(entry))
 	case isRemote(s.src.FS, entry, target):
-		s.remote(folder, file, list, entry)
+		s.resolveRemote(folder, file, list, entry)
 	case path.IsAbs(entry):
 		s.refuse(file, fmt.Errorf("%s: %q is an absolute path. Use a path relative to the kustomization file", list.field, entry))
 	case leavesBase(folder, entry):
-		s.refuse(file, outsideBase(list.field, entry))
+		s.refuse(file, outsideBaseError(list.field, entry))
 	case !fs.ValidPath(target):
-		s.refuse(file, fmt.Errorf("%s: %q is outside the source. %s", list.field, entry, widerSource(s.src, target)))
+		s.refuse(file, fmt.Errorf("%s: %q is outside the source. %s", list.field, entry, widerSourceAdvice(s.src, target)))
 	case tree.Exists(s.src.FS, target):
-		s.content(file, target, list, entry)
-	case list.kind != fileEntry && tree.KustomizationFile(s.src.FS, target) != "" && !isLeftOut(s.src, target):
-		s.folder(target)
+		s.visitFile(file, target, list, entry)
+	case list.kind != fileEntry && tree.KustomizationFile(s.src.FS, target) != "" && !isOutsideTemplates(s.src, target):
+		// This is another kustomization. With templates, it must be among the evaluated folders.
+		s.visitFolder(target)
 	case list.kind != patchEntry:
-		s.refuse(file, fmt.Errorf("%s: %q %s", list.field, entry, s.absence(list, target)))
+		// Nothing usable is at the path. An entry of patchesStrategicMerge may still be a patch in one line, so
+		// kustomize decides about that.
+		s.refuse(file, fmt.Errorf("%s: %q %s", list.field, entry, s.describeAbsence(list, target)))
 	}
 }
 
-// widerSource returns advice on how to include a target above the root of the source.
-func widerSource(src tree.Tree, target string) string {
+// widerSourceAdvice returns advice on how to include a target above the root of the source.
+func widerSourceAdvice(src tree.Tree, target string) string {
 	directory := path.Clean(filepath.ToSlash(src.Directory))
 	folder := src.Root()
+	// Each leading ".." moves the source one folder up, and the name of that folder to the front of path.
 	for step := range strings.SplitSeq(target, "/") {
 		if step != ".." {
 			break
 		}
 		name := path.Base(directory)
 		if name == "." || name == ".." || name == "/" || directory == "~" {
+			// The name of the folder is not known, or the source is no local directory.
 			return "Use a source that contains it too, such as a directory further up. Then set path to the folder to deploy"
 		}
 		directory = path.Dir(directory)
@@ -182,13 +207,14 @@ func widerSource(src tree.Tree, target string) string {
 	return fmt.Sprintf("To include it, set source = { directory = %q } and path = %q", directory, folder)
 }
 
-// absence describes the problem of a target that is neither a file nor a kustomization.
-func (s *survey) absence(list entryList, target string) string {
+// describeAbsence describes the problem of a target that is neither a file nor a kustomization. With templates, a
+// target outside of their folders may only seem to be missing, so these cases come first.
+func (s *survey) describeAbsence(list entryList, target string) string {
 	info, err := fs.Stat(s.src.FS, target)
 	switch {
-	case isLeftOut(s.src, target) && (list.kind == fileEntry || object.IsManifestFile(target)):
+	case isOutsideTemplates(s.src, target) && (list.kind == fileEntry || object.IsManifestFile(target)):
 		return "does not exist, or a template computes this path. In that case, add the file to includedFiles in " + template.ConfigFile
-	case isLeftOut(s.src, target):
+	case isOutsideTemplates(s.src, target):
 		return "is outside the folder with the templates. Add it to includedKustomizations in " + template.ConfigFile
 	case err != nil || !info.IsDir():
 		return "does not exist"
@@ -198,17 +224,21 @@ func (s *survey) absence(list entryList, target string) string {
 	return "is a folder without a kustomization file"
 }
 
-// content checks a file that an entry refers to.
-func (s *survey) content(file, target string, list entryList, entry string) {
+// visitFile checks target, an existing file that an entry of a kustomization file refers to. It notes the objects in
+// a file of manifests.
+func (s *survey) visitFile(file, target string, list entryList, entry string) {
 	if list.kind == folderEntry {
 		s.refuse(file, fmt.Errorf("%s: %q is a file, not the folder of a component", list.field, entry))
 		return
 	}
+
 	raw, err := s.readFile(target)
 	if err == nil && list.field != generatorFields && !bytes.Equal(raw, object.UTF8(raw)) {
-		// Kustomize splits documents before it decodes them. Files of generators keep their bytes.
+		// Kustomize splits documents before it decodes them, so it gets UTF-8 instead of, say, UTF-16. Files of
+		// generators keep their bytes.
 		s.remotes.files[target] = object.UTF8(raw)
 	}
+
 	hasManifests := list.kind == manifestEntry || list.kind == pluginEntry
 	if s.visited[target] || !hasManifests {
 		return
@@ -220,9 +250,11 @@ func (s *survey) content(file, target string, list entryList, entry string) {
 		return
 	}
 	if list.kind == pluginEntry {
-		s.pluginSettings(target, text)
+		s.checkPlugins(target, text)
 		return
 	}
+
+	// Kustomize would silently drop a document after the end marker "...".
 	if err := object.CheckEndMarks(text); err != nil {
 		s.refuse(target, err)
 	}
@@ -230,48 +262,51 @@ func (s *survey) content(file, target string, list entryList, entry string) {
 	s.problems = append(s.problems, object.Problems(err)...)
 	for _, manifest := range found {
 		if manifest.Object.GetAPIVersion() == "builtin" {
-			// A kustomization may contain the plugins of another one.
-			s.pluginSetting(target, manifest)
+			// This configures a built-in plugin. A kustomization may list it as a resource, for another one to use as a
+			// plugin.
+			s.checkPlugin(target, manifest)
 		}
 		s.written = append(s.written, writtenObject{id: manifest.ID(), origin: manifest.Origin})
 	}
 }
 
-// pluginSettings rejects files of other sources in the settings of generators and transformers.
+// checkPlugins rejects files of other sources in the settings of generators and transformers.
 // Kustomize checks everything else.
-func (s *survey) pluginSettings(file string, text []byte) {
+func (s *survey) checkPlugins(file string, text []byte) {
 	found, _ := object.Decode(object.Origin{}, tree.QuoteWords(text))
 	for _, manifest := range found {
-		s.pluginSetting(file, manifest)
+		s.checkPlugin(file, manifest)
 	}
 }
 
-func (s *survey) pluginSetting(file string, manifest object.Manifest) {
+// checkPlugin rejects the URLs in the settings of one plugin. In a base in git, it also rejects paths that lead out of
+// the base's repository.
+func (s *survey) checkPlugin(file string, manifest object.Manifest) {
 	for _, entry := range pluginPaths("", manifest.Object.Object) {
 		name := withoutKey(entry)
+		// Any other absolute path is that of a field, such as /spec/replicas in a JSON patch.
 		mayBeOtherFile := strings.Contains(name, "..") || strings.HasPrefix(path.Clean(name), sourceRoot)
 		switch {
-		case isAddress(entry) || isAddress(name):
-			s.refuse(file, onNetwork(manifest.ID(), entry))
-		case leavesBase(s.plugging, name) && mayBeOtherFile:
-			// Other absolute paths are those of fields.
-			s.refuse(file, outsideBase(manifest.ID(), entry))
+		case isHTTPURL(entry) || isHTTPURL(name):
+			s.refuse(file, remoteFileError(manifest.ID(), entry))
+		case leavesBase(s.pluginFolder, name) && mayBeOtherFile:
+			s.refuse(file, outsideBaseError(manifest.ID(), entry))
 		}
 	}
 }
 
-// outsideBase returns the error for a path that leads from a base in git to other files of the build.
-func outsideBase(of any, entry string) error {
+// outsideBaseError returns the error for a path that leads from a base in git to other files of the build.
+func outsideBaseError(of any, entry string) error {
 	return fmt.Errorf("%s: %q is outside the repository of this base. Use a version of the base that has all its files", of, entry)
 }
 
-// onNetwork returns the error for a remote file in a field or in a plugin.
-func onNetwork(of any, entry string) error {
+// remoteFileError returns the error for a remote file in a field or in a plugin.
+func remoteFileError(of any, entry string) error {
 	return fmt.Errorf("%s: %q is a remote file, which cannot be read during rendering. Copy it into the source", of, object.StripCredentials(entry))
 }
 
-// generated records the objects of generators. Their origin is the kustomization file.
-func (s *survey) generated(file string, k *types.Kustomization) {
+// noteGeneratedObjects records the objects of generators. Their origin is the kustomization file.
+func (s *survey) noteGeneratedObjects(file string, k *types.Kustomization) {
 	where := s.src.Origin(file)
 	for _, args := range k.ConfigMapGenerator {
 		id := object.ID{Kind: "ConfigMap", Namespace: args.Namespace, Name: args.Name}
@@ -286,8 +321,8 @@ func (s *survey) generated(file string, k *types.Kustomization) {
 // hiddenVariable matches a variable after a line that ends in CR alone.
 var hiddenVariable = regexp.MustCompile(`\r[\w.-]+=`)
 
-// envFiles rejects files of variables that kustomize would read as one line, and thus as one value.
-func (s *survey) envFiles(folder string, k *types.Kustomization) {
+// checkEnvFiles rejects files of variables that kustomize would read as one line, and thus as one value.
+func (s *survey) checkEnvFiles(folder string, k *types.Kustomization) {
 	for _, args := range generatorArgs(k) {
 		for _, entry := range args.EnvSources {
 			file := path.Join(folder, entry)
@@ -299,10 +334,10 @@ func (s *survey) envFiles(folder string, k *types.Kustomization) {
 	}
 }
 
-// origin returns the origin of an object of the build. Kustomize only adds prefixes and suffixes to
-// names, so the longest original name that is part of the new one is used. If several files are
+// originOf returns the file of an object of the build. Kustomize only adds prefixes and suffixes to
+// names, so the longest original name that is part of the new one is used. If no file or several are
 // possible, the result is the kustomization file of the build.
-func (s *survey) origin(id object.ID) object.Origin {
+func (s *survey) originOf(id object.ID) object.Origin {
 	var best []writtenObject
 	for _, w := range s.written {
 		if w.id.GroupKind() != id.GroupKind() || !strings.Contains(id.Name, w.id.Name) {
@@ -316,22 +351,25 @@ func (s *survey) origin(id object.ID) object.Origin {
 		}
 		best = append(best, w)
 	}
+
 	if len(best) > 1 {
+		// Several files have an object with this kind and name. The namespace may tell them apart.
 		best = slices.DeleteFunc(best, func(w writtenObject) bool { return w.id.Namespace != id.Namespace })
 	}
 	if len(best) == 1 {
 		return best[0].origin
 	}
-	return s.root()
+	return s.rootOrigin()
 }
 
-// root returns the kustomization file of the build.
-func (s *survey) root() object.Origin {
+// rootOrigin returns the kustomization file of the build.
+func (s *survey) rootOrigin() object.Origin {
 	return s.src.Origin(tree.KustomizationFile(s.src.FS, s.src.Root()))
 }
 
-// isLeftOut reports whether a path of the source itself is outside the evaluated folders.
-func isLeftOut(src tree.Tree, name string) bool {
-	root, _ := treeOf(name)
+// isOutsideTemplates reports whether the source has templates, and a path is outside their folders. That never applies
+// to the files of a base in git.
+func isOutsideTemplates(src tree.Tree, name string) bool {
+	root, _ := repositoryOf(name)
 	return src.Evaluated != nil && root == "." && !src.Evaluated.Covers(name)
 }

@@ -19,8 +19,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// isOptional reports whether a problem in a file is only a warning. Such files often lie beside
-// manifests for other reasons.
+// isOptional reports whether a problem in a file is only a warning. That applies to names such as a.json and b.YAML,
+// and to the files that an OCI artifact has beside its archive. Such files often lie beside manifests for other
+// reasons. A single file that the user has named is never optional.
 func isOptional(src tree.Tree, file string) bool {
 	return file != src.File && (!object.IsYAMLFile(file) || slices.Contains(src.Attached, file))
 }
@@ -32,6 +33,7 @@ func addOptional(in spec.Input, src tree.Tree, manifests []object.Manifest, file
 	for _, manifest := range manifests {
 		known[placedID(in, manifest)] = manifest.Origin
 	}
+
 	for _, file := range files {
 		found, err := decodeOptional(in, src, file)
 		if err == nil {
@@ -53,7 +55,8 @@ func placedID(in spec.Input, manifest object.Manifest) object.ID {
 	return id
 }
 
-// addIfAllNew adds objects to known, if all of them are new.
+// addIfAllNew adds the objects of one file to known. If one is known already or occurs twice, it adds none, and
+// returns an error.
 func addIfAllNew(in spec.Input, known map[object.ID]object.Origin, found []object.Manifest) error {
 	own := map[object.ID]object.Origin{}
 	for _, manifest := range found {
@@ -75,11 +78,14 @@ func decodeOptional(in spec.Input, src tree.Tree, file string) ([]object.Manifes
 	}
 	found, err := src.Decode(file, asYAML(file, text))
 	if !object.IsManifestFile(file) {
+		// This may be a signature or a README. It is only worth a note if it has objects.
 		if len(found) > 0 {
 			return nil, errors.New("its name does not end in .yaml, .yml or .json")
 		}
 		return nil, nil
 	}
+
+	// Try the checks that the rendering makes later, on copies. There, a problem would be an error.
 	problems := object.Problems(err)
 	for _, manifest := range found {
 		_, invalid := spec.Normalise(in, []object.Manifest{{Object: manifest.Object.DeepCopy()}})
@@ -87,11 +93,13 @@ func decodeOptional(in spec.Input, src tree.Tree, file string) ([]object.Manifes
 	}
 	copied := &spec.Output{Manifests: slices.Clone(found)}
 	problems = append(problems, object.Problems(copied.RemoveUnevaluated())...)
+
 	switch {
 	case len(problems) == 0:
 		return found, nil
 	case src.Evaluated != nil || len(in.Secrets.Decrypted) > 0:
-		// Parsers quote their input, and only errors are searched for what derives from secrets.
+		// Templates or decryption may have put a secret into the text. Parsers quote their input, and only errors are
+		// searched for what derives from secrets, not notes.
 		return nil, errors.New("it is not a valid manifest. To see why, rename it to *.yaml")
 	}
 	return nil, errors.New(object.MessageOf(problems[0]))
@@ -109,8 +117,10 @@ func asYAML(file string, text []byte) []byte {
 // YAML rejects some valid JSON. It leaves invalid JSON to that parser, if it mentions both fields.
 func manifestsInJSON(text []byte) []byte {
 	if !bytes.Contains(text, []byte("apiVersion")) || !bytes.Contains(text, []byte("kind")) {
+		// A file such as package.json is no manifest, and need not be valid.
 		return nil
 	}
+
 	var documents [][]byte
 	decoder := jsonvalue.Decoder(text)
 	for {
@@ -119,8 +129,8 @@ func manifestsInJSON(text []byte) []byte {
 		if errors.Is(err, io.EOF) {
 			return bytes.Join(documents, []byte("\n---\n"))
 		}
-		document, unwritten := json.Marshal(content)
-		if err != nil || unwritten != nil {
+		document, marshalErr := json.Marshal(content)
+		if err != nil || marshalErr != nil {
 			return text
 		}
 		if content["apiVersion"] != nil && content["kind"] != nil {

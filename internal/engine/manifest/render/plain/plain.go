@@ -29,9 +29,10 @@ func Render(ctx context.Context, in spec.Input, src tree.Tree) (*spec.Output, er
 	if err != nil {
 		return nil, err
 	}
-	if err := nestedFolders(src, names); err != nil {
+	if err := refuseNestedFormats(src, names); err != nil {
 		return nil, err
 	}
+
 	var manifests []object.Manifest
 	var problems []error
 	var optional []string
@@ -40,6 +41,7 @@ func Render(ctx context.Context, in spec.Input, src tree.Tree) (*spec.Output, er
 			return nil, err
 		}
 		if isOptional(src, file) {
+			// A file such as a.json is added later, and is left out if it is invalid or repeats an object.
 			optional = append(optional, file)
 			continue
 		}
@@ -51,11 +53,13 @@ func Render(ctx context.Context, in spec.Input, src tree.Tree) (*spec.Output, er
 		manifests = append(manifests, found...)
 		problems = append(problems, object.Problems(err)...)
 	}
+
 	manifests, notes := addOptional(in, src, manifests, optional)
 	notes = append(notes, misspelledKustomizations(src, names)...)
 	if len(manifests) == 0 && len(problems) == 0 && !mayBeEmpty(src, names) {
-		return nil, withoutManifests(src, notes)
+		return nil, noManifestsError(src, notes)
 	}
+
 	manifests, found := spec.Finish(ctx, in, manifests, src.Incomplete || len(problems) > 0)
 	return &spec.Output{Manifests: manifests, Unused: notes}, errors.Join(append(problems, found...)...)
 }
@@ -71,6 +75,7 @@ func misspelledKustomizations(src tree.Tree, names []string) (notes []string) {
 		if !isMisspelled {
 			continue
 		}
+
 		text, _ := fs.ReadFile(src.FS, file) // The rendering has reported a file that it cannot read.
 		found, _ := src.Decode(file, text)
 		isClusterObject := func(m object.Manifest) bool { return m.ID().Group != "kustomize.config.k8s.io" }
@@ -82,8 +87,9 @@ func misspelledKustomizations(src tree.Tree, names []string) (notes []string) {
 	return notes
 }
 
-// withoutManifests returns the error for a folder or a file without any object.
-func withoutManifests(src tree.Tree, notes []string) error {
+// noManifestsError returns the error for a folder or a file without any object. notes name the files that were left
+// out.
+func noManifestsError(src tree.Tree, notes []string) error {
 	if src.File != "" {
 		return fmt.Errorf("%s contains no manifests. Name a file with objects that have apiVersion and kind", src.Origin(src.File).File)
 	}
@@ -91,11 +97,13 @@ func withoutManifests(src tree.Tree, notes []string) error {
 		src.FolderName(), strings.Join(append([]string{""}, notes...), ". "))
 }
 
-// isPartOfChart reports whether a file belongs to a chart in a folder above it, as a subchart does.
+// isPartOfChart reports whether a file belongs to a chart in a folder above it, as a subchart does. names are the
+// sorted files of the source.
 func isPartOfChart(src tree.Tree, names []string, file string) bool {
 	for folder := path.Dir(file); folder != "."; folder = path.Dir(folder) {
 		chart := path.Join(folder, "Chart.yaml")
 		_, found := slices.BinarySearch(names, chart)
+		// A Chart.yaml is not a part of itself, and an optional file, such as an OCI attachment, makes no chart.
 		if found && chart != file && !isOptional(src, chart) {
 			return true
 		}
@@ -106,13 +114,14 @@ func isPartOfChart(src tree.Tree, names []string, file string) bool {
 // listedFolders is the number of folders that an error names.
 const listedFolders = 10
 
-// nestedFolders returns an error if subfolders of plain YAML contain charts or kustomizations. As
+// refuseNestedFormats returns an error if subfolders of plain YAML contain charts or kustomizations. As
 // manifests, their templates and patches would only cause confusing errors.
-func nestedFolders(src tree.Tree, names []string) error {
+func refuseNestedFormats(src tree.Tree, names []string) error {
 	var folders []string
 	for _, file := range names {
 		switch base := path.Base(file); {
 		case isOptional(src, file) || isPartOfChart(src, names, file):
+			// An optional file causes no error. Of a chart with subcharts, only the outermost folder is named.
 		case base == "Chart.yaml":
 			folders = append(folders, fmt.Sprintf("%q (Helm chart)", path.Dir(file)))
 		case slices.Contains(konfig.RecognizedKustomizationFileNames(), base):

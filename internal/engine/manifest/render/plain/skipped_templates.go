@@ -20,16 +20,21 @@ var (
 // SkippedTemplates returns a note for each manifest such as web.yaml.tpl in a folder of plain YAML that lacks
 // the settings file. It takes the whole source, because the selection of files can leave such files out.
 func SkippedTemplates(src tree.Tree) (notes []string) {
+	// Only a folder of plain YAML chooses its files by their endings.
 	if src.Inline || src.IsFile() || src.IsChart() || tree.KustomizationFile(src.FS, src.Root()) != "" {
 		return nil
 	}
 	if tree.Exists(src.FS, path.Join(src.Root(), template.ConfigFile)) {
+		// The user knows the settings file, and has chosen what is a template.
 		return nil
 	}
+
 	// The rendering reports files that it needs and cannot read.
 	names, _ := src.VisibleFiles(func(name string, _ fs.DirEntry) bool { return templateName.MatchString(name) })
 	for _, name := range names {
 		text, _ := fs.ReadFile(src.FS, name)
+		// A file without apiVersion, or one that a manifest includes, is a helper and not meant to be deployed by
+		// itself.
 		if manifestLine.Match(text) && !mayInclude(src, name) {
 			notes = append(notes, fmt.Sprintf("%s is not deployed. To deploy it, add the file %s with the line \"templateSuffix: %s\". "+
 				"Terragrunt copies that file only if include_in_copy names it.", name, path.Join(src.Root(), template.ConfigFile), path.Ext(name)))

@@ -39,7 +39,7 @@ func Differences(out, other *Output) map[object.ID][]string {
 	return found
 }
 
-// ContentDifferences returns the [Differences] without those for which [IsIdentity] is true.
+// ContentDifferences returns the [Differences] without the fields that identify an object; see [IsIdentity].
 func ContentDifferences(out, other *Output) map[object.ID][]string {
 	found := Differences(out, other)
 	for id, pointers := range found {
@@ -51,8 +51,8 @@ func ContentDifferences(out, other *Output) map[object.ID][]string {
 	return found
 }
 
-// IsIdentity reports whether an object would be invalid without the field at a pointer. Secrets in
-// these fields are found by value.
+// IsIdentity reports whether an object would be invalid without the field at a JSON pointer. Such a field cannot be
+// masked as a whole, so a secret in it is found by its value.
 func IsIdentity(pointer string) bool {
 	identity := []string{"", "/metadata", "/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"}
 	return slices.Contains(identity, pointer)
@@ -75,15 +75,18 @@ func counterparts(out, other *Output) [][2]object.Manifest {
 		}
 		return all
 	}
+
 	var pairs [][2]object.Manifest
 	others := index(other)
 	byID := map[object.ID]object.Manifest{}
 	for _, manifest := range other.All() {
 		byID[manifest.ID()] = manifest
 	}
+
 	for key, manifest := range index(out) {
 		again, found := others[key]
 		if !found {
+			// The object is a hook for another event there, or a hook in only one of the renderings.
 			again, found = byID[key.id]
 		}
 		if found {

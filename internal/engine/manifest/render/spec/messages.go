@@ -9,11 +9,13 @@ import (
 // a whole value.
 var longText = regexp.MustCompile(`"(?:[^"\\]|\\.){161,}"`)
 
-// Shorten cuts long quoted texts and long lines of a message.
+// Shorten cuts long quoted texts and long lines of a message, and limits the number of its lines.
 func Shorten(message string) string {
 	message = longText.ReplaceAllStringFunc(message, func(text string) string {
+		// The cut may be in the middle of a character.
 		return strings.ToValidUTF8(text[:80], "") + `…"`
 	})
+
 	lines := strings.Split(message, "\n")
 	for i, line := range lines {
 		if len(line) > 1000 {

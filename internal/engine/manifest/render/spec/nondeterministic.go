@@ -16,7 +16,7 @@ func (out *Output) MarkNondeterministic(again *Output) {
 }
 
 // nondeterministicFields returns the JSON pointers at which the objects of two renderings of the same input
-// differ. If the second rendering does not have an object, this is its name.
+// differ. If the second rendering lacks an object, its name counts as the changing field.
 func nondeterministicFields(first, second []object.Manifest) map[object.ID][]string {
 	fields := map[object.ID][]string{}
 	for id, instability := range nondeterministicObjects(first, second) {
@@ -34,11 +34,13 @@ func nondeterministicObjects(first, second []object.Manifest) map[object.ID]comp
 	for _, manifest := range second {
 		again[manifest.ID()] = manifest
 	}
+
 	found := map[object.ID]component.Instability{}
 	for _, manifest := range first {
 		other, ok := again[manifest.ID()]
 		switch {
 		case !ok:
+			// For example, the name of a Job has a random suffix.
 			found[manifest.ID()] = component.NondeterministicIdentity
 		case !reflect.DeepEqual(manifest.Object.Object, other.Object.Object):
 			found[manifest.ID()] = component.NondeterministicContent

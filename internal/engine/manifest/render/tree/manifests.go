@@ -13,10 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
-// ManifestFiles returns the files of the folder that may contain manifests, in the order of their
-// paths. It includes refused links, which may stand for folders of manifests.
+// ManifestFiles returns the files of the folder that may contain manifests, in the order of their paths.
 func (t Tree) ManifestFiles() ([]string, error) {
 	return t.VisibleFiles(func(name string, entry fs.DirEntry) bool {
+		// A file in the Terraform configuration counts whatever its name is. An irregular entry is one that the source
+		// has refused, such as a link that leaves it. It may stand for a folder of manifests.
 		return t.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular
 	})
 }
@@ -28,9 +29,11 @@ func (t Tree) VisibleFiles(selects func(name string, entry fs.DirEntry) bool) ([
 		if err != nil {
 			return err
 		}
+
 		hidden := strings.HasPrefix(entry.Name(), ".") && name != t.Root()
 		switch {
 		case name == t.File:
+			// The user has named this single file, so none of the rules below applies.
 			names = append(names, name)
 		case hidden && entry.IsDir():
 			return fs.SkipDir
@@ -43,15 +46,19 @@ func (t Tree) VisibleFiles(selects func(name string, entry fs.DirEntry) bool) ([
 	return names, err
 }
 
+// isIgnored reports whether a file matches the .component-ignore of a folder of templates.
 func (t Tree) isIgnored(file string) bool { return t.Evaluated != nil && t.Evaluated.Ignored(file) }
 
 // Decode parses the manifests of a file. For an evaluated file, their lines are those of the
 // template.
 func (t Tree) Decode(file string, text []byte) ([]object.Manifest, error) {
+	// Words such as no are quoted, so that they mean the same as in a kustomization.
 	found, err := object.Decode(t.Origin(file), QuoteWords(object.UTF8(text)))
 	if t.Evaluated == nil || !t.Evaluated.Evaluated(file) {
+		// The file is as its author wrote it, so its lines are right.
 		return found, err
 	}
+
 	for i := range found {
 		found[i].Origin.Line = t.Evaluated.Line(file, found[i].Origin.Line)
 	}
@@ -64,14 +71,17 @@ func (t Tree) Decode(file string, text []byte) ([]object.Manifest, error) {
 	return found, errors.Join(problems...)
 }
 
+// lineNumber matches the position in a message of the YAML parser.
 var lineNumber = regexp.MustCompile(`\b(?:yaml: )?line (\d+)(: )?`)
 
 // Locate returns the error with the line of the template instead of the evaluated file. It quotes
 // the line of the template, because the evaluated one may contain a secret.
 func (t Tree) Locate(problem *object.Error, file string) *object.Error {
 	if t.Evaluated == nil || !t.Evaluated.Evaluated(file) {
+		// The file is as its author wrote it, so its lines are right.
 		return problem
 	}
+
 	where := problem.Origin
 	message := problem.Err.Error()
 	where.Line = t.Evaluated.Line(file, where.Line)
@@ -79,6 +89,8 @@ func (t Tree) Locate(problem *object.Error, file string) *object.Error {
 	if match == nil {
 		return &object.Error{ID: problem.ID, Origin: where, Err: problem.Err}
 	}
+
+	// The parser's message has a line of its own. It moves from the message into the origin.
 	rendered, _ := strconv.Atoi(message[match[2]:match[3]])
 	where.Line = t.Evaluated.Line(file, rendered)
 	message = message[:match[0]] + message[match[1]:]

@@ -22,10 +22,12 @@ func (t Tree) OneFile() (Tree, error) {
 	if name == "Chart.yaml" || slices.Contains(konfig.RecognizedKustomizationFileNames(), name) {
 		return t, fmt.Errorf("%q is not a manifest. To deploy a chart or a kustomization, name the folder that contains this file", file)
 	}
+
 	text, err := fs.ReadFile(t.FS, file)
 	if err != nil {
 		return t, err
 	}
+
 	t.FS = memfs.New(map[string][]byte{file: text})
 	t.Path = path.Dir(file)
 	t.File = file

@@ -41,6 +41,7 @@ func (t Tree) Folder() (fs.FS, error) {
 	if !fs.ValidPath(root) {
 		return nil, fmt.Errorf("path %q is outside the source. Use a folder inside the source", t.Path)
 	}
+
 	switch _, err := fs.Stat(t.FS, root); {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("path %q does not exist in the source%s", t.Path, topFolder(t.FS))
@@ -72,13 +73,16 @@ func (t Tree) FolderName() string {
 func (t Tree) Origin(name string) object.Origin {
 	if t.URLOf != nil {
 		if address, remote := t.URLOf(name); remote {
+			// The file belongs to a kustomize base in git.
 			return object.Origin{File: address}
 		}
 	}
 	if t.Evaluated != nil {
+		// The template may have had a suffix, as in web.yaml.tpl.
 		name = t.Evaluated.Source(name)
 	}
 	if t.Inline {
+		// The file is an entry of source.files in the Terraform configuration.
 		return object.Origin{File: fmt.Sprintf("files[%q]", name)}
 	}
 	return object.Origin{File: name}

@@ -10,7 +10,7 @@ import (
 )
 
 // booleanWord matches a word that is a boolean in YAML 1.1, which our parser uses, but a string in
-// YAML 1.2, which kustomize uses.
+// YAML 1.2, which kustomize uses. booleanWords finds whether a text may have one, which saves parsing most texts.
 var (
 	booleanWord  = regexp.MustCompile(`^(?i:y|n|yes|no|on|off)$`)
 	booleanWords = regexp.MustCompile(`(?im)(?:^|[\s,\[{])(?:y|n|yes|no|on|off)(?:[\s,\]}:]|$)`)
@@ -22,6 +22,8 @@ func QuoteWords(text []byte) []byte {
 	if !booleanWords.Match(text) {
 		return text
 	}
+
+	// The last word comes first, so that new quotes do not shift the columns of the remaining words.
 	lines := bytes.SplitAfter(text, []byte("\n"))
 	for _, node := range plainWords(text) {
 		if node.Line <= len(lines) {
@@ -46,6 +48,7 @@ func plainWords(text []byte) []*yaml.Node {
 	}
 }
 
+// appendWords appends the boolean words in and below a node. The style 0 means that a scalar has no quotes and no tag.
 func appendWords(words []*yaml.Node, node *yaml.Node) []*yaml.Node {
 	if node.Kind == yaml.ScalarNode && node.Style == 0 && booleanWord.MatchString(node.Value) {
 		return append(words, node)
@@ -56,12 +59,14 @@ func appendWords(words []*yaml.Node, node *yaml.Node) []*yaml.Node {
 	return words
 }
 
-// quoteAt quotes a word at a column. Columns count characters, not bytes.
+// quoteAt quotes a word at a column. Columns count characters, not bytes. If the word is not at that
+// column, the line stays as it is.
 func quoteAt(line []byte, column int, word string) []byte {
 	runes := []rune(string(line))
 	if column > len(runes) {
 		return line
 	}
+
 	before := string(runes[:column])
 	rest := string(runes[column:])
 	if !strings.HasPrefix(rest, word) {

@@ -23,7 +23,8 @@ import (
 	"text/template/parse"
 )
 
-// A variable is anything that can have a map as its value.
+// A variable is anything that can have a map as its value: a field such as .Values.image, a $variable, or the
+// argument of a template. The value of an expression is the list of variables that it may come from.
 type variable struct {
 	// key is that of a field. parent is the key of the map that has the field; empty if that is not known.
 	parent, key string
@@ -69,19 +70,23 @@ func (u *Usage) Add(name, text string) {
 	if !strings.Contains(text, "{{") {
 		return
 	}
+
 	trees := map[string]*parse.Tree{}
 	file := parse.New(name)
 	file.Mode = parse.SkipFuncCheck
 	if _, err := file.Parse(text, "", "", trees); err != nil {
 		return
 	}
+
 	for defined, tree := range trees {
 		s := scope{Usage: u, template: name + " " + defined, dot: []variable{argumentOf(defined)}}
 		if defined == name {
+			// This is the text outside of any define. It gets its dot from Helm or tpl, not from an include with this
+			// name.
 			s.dot = []variable{anything}
 		}
 		u.pass(s.dot, s.declared("$"))
-		s.node(tree.Root)
+		s.walk(tree.Root)
 	}
 }
 
@@ -91,17 +96,21 @@ func (u *Usage) MayUse(path []string, key string) bool {
 	if u.Reads(path, key) {
 		return true
 	}
+
 	if len(path) == 0 {
-		// Libraries look up paths in all values, so that alone says nothing about a key.
+		// Library charts look up computed paths in all of .Values, so that alone says nothing about a key. The key must
+		// also occur in quotes.
 		return u.mayCompute(key) && u.IsUsedWhole(path)
 	}
+	// After two computed keys, as in index .Values $part $name, a template may be in any map.
 	return u.IsUsedWhole(path) || (u.computesPaths && u.mayCompute(key))
 }
 
 // Reads reports whether a template may read a key of the map at a path by its name.
 func (u *Usage) Reads(path []string, key string) bool {
-	for h := range u.variablesOf(append(u.fieldsAt(path), anything)...) {
-		if u.reads[h][key] {
+	// A value of unknown origin may be this map, too.
+	for v := range u.reachableFrom(append(u.fieldsAt(path), anything)...) {
+		if u.reads[v][key] {
 			return true
 		}
 	}
@@ -111,11 +120,12 @@ func (u *Usage) Reads(path []string, key string) bool {
 // keyFormat matches a format for printf whose result can be a key.
 var keyFormat = regexp.MustCompile(`^(\w*)%[sv](\w*)$`)
 
-// quote notes a text in quotes.
-func (u *Usage) quote(text string) {
+// noteQuoted notes a text in quotes, which may be a key, a path such as "image.tag", or a format for one.
+func (u *Usage) noteQuoted(text string) {
 	for word := range strings.SplitSeq(text, ".") {
 		u.quoted[word] = true
 		if match := keyFormat.FindStringSubmatch(word); match != nil && match[1]+match[2] != "" {
+			// A bare "%s" is left out, because it would match every key.
 			u.formats = append(u.formats, [2]string{match[1], match[2]})
 		}
 	}
@@ -130,24 +140,27 @@ func (u *Usage) mayCompute(key string) bool {
 
 // IsUsedWhole reports whether a template may use everything below the map at a path.
 func (u *Usage) IsUsedWhole(path []string) bool {
-	for h := range u.variablesOf(u.fieldsAt(path)...) {
-		if u.whole[h] {
+	for v := range u.reachableFrom(u.fieldsAt(path)...) {
+		if u.whole[v] {
 			return true
 		}
 	}
 	return false
 }
 
-// fieldsAt returns the fields that can be the map at a path. Its parent can have other keys than its own,
-// such as one that dict has given it.
+// fieldsAt returns the fields that can be the map at a path below .Values. It goes down the path, key by key. A
+// parent can have other keys than its own, such as one that dict has given it.
 func (u *Usage) fieldsAt(path []string) []variable {
 	fields := []variable{everyField("Values")}
 	for _, key := range path {
-		if u.variablesOf(fields...)[elsewhere] {
+		if u.reachableFrom(fields...)[elsewhere] {
+			// The parent may be under any key, as after a merge. So every field with this key may be the map.
 			fields = []variable{everyField(key)}
 			continue
 		}
-		parents := u.variablesOf(append(fields, anything)...)
+
+		// Otherwise, the field has a parent without a known key, or one of the keys under which the parent arrives.
+		parents := u.reachableFrom(append(fields, anything)...)
 		fields = []variable{{key: key}}
 		for parent := range parents {
 			if parent.key != "" {
@@ -158,13 +171,13 @@ func (u *Usage) fieldsAt(path []string) []variable {
 	return fields
 }
 
-// variablesOf returns some variables, and all those that their values can reach.
-func (u *Usage) variablesOf(pending ...variable) map[variable]bool {
+// reachableFrom returns some variables, and all those that their values can reach.
+func (u *Usage) reachableFrom(pending ...variable) map[variable]bool {
 	reached := map[variable]bool{}
 	for ; len(pending) > 0; pending = pending[1:] {
-		if h := pending[0]; !reached[h] {
-			reached[h] = true
-			pending = append(pending, u.flows[h]...)
+		if v := pending[0]; !reached[v] {
+			reached[v] = true
+			pending = append(pending, u.flows[v]...)
 		}
 	}
 	return reached
@@ -177,15 +190,18 @@ func (u *Usage) pass(value []variable, to variable) {
 	}
 }
 
-// read notes that a path of keys is read from a value, and returns the result.
+// read notes that a path of keys is read from a value, and returns the fields at its end.
 func (u *Usage) read(value []variable, keys ...string) []variable {
 	for _, key := range keys {
 		if key == "AsMap" { // Helm's method returns the values themselves.
 			continue
 		}
 		if len(value) == 0 {
+			// The value comes from no variable, as for dict without arguments. It can still get this key later, from
+			// set.
 			value = []variable{{name: "an empty map"}}
 		}
+
 		var fields []variable
 		for _, from := range value {
 			if u.reads[from] == nil {
@@ -193,6 +209,7 @@ func (u *Usage) read(value []variable, keys ...string) []variable {
 			}
 			field := variable{parent: from.key, key: key}
 			if !u.reads[from][key] {
+				// The field is new. It gets all that dict or set store under this key.
 				u.reads[from][key] = true
 				u.pass([]variable{everyField(key)}, field)
 			}
@@ -203,13 +220,14 @@ func (u *Usage) read(value []variable, keys ...string) []variable {
 	return value
 }
 
-// consume notes that a value is used with all of its keys.
-func (u *Usage) consume(value []variable) {
-	for _, h := range value {
-		u.whole[h] = true
+// useWhole notes that a value is used with all of its keys.
+func (u *Usage) useWhole(value []variable) {
+	for _, v := range value {
+		u.whole[v] = true
 	}
 }
 
+// argumentOf returns the variable for the dot of a named template.
 func argumentOf(template string) variable { return variable{name: "argument of " + template} }
 
 // everyField returns the variable whose value arrives at all fields with a key, whatever their parent is.

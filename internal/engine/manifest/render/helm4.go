@@ -11,17 +11,21 @@ import (
 )
 
 // NeedsHelm4 reports whether Helm 4 renders a chart that has failed with Helm 3, or at least knows
-// all of its functions.
+// all of its functions. failure is the error of the rendering of in.
 func (r *Renderer) NeedsHelm4(ctx context.Context, in spec.Input, failure error) bool {
 	if failure == nil || in.Helm.Version == 4 || !tree.New(in.Files).IsChart() {
 		return false
 	}
+
 	in.Helm.Version = 4
+	// Nobody sees this output, so one pass is enough.
 	in.ForComparison = true
 	_, err := r.Render(ctx, in)
 	if err == nil {
 		return true
 	}
+	// The chart also fails with Helm 4, perhaps for lack of a value, but may have got past a function that Helm 3
+	// lacks.
 	return unknownFunction.MatchString(failure.Error()) && !unknownFunction.MatchString(err.Error())
 }
 

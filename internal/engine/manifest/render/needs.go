@@ -17,13 +17,18 @@ func Needs(in spec.Input) (component.SourceNeeds, error) {
 	if src.IsFile() {
 		return component.SourceNeeds{Files: []string{src.Root()}}, nil
 	}
+
 	found := component.SourceNeeds{Folders: []string{src.Root()}}
 	folder, err := src.Folder()
+	// The formats have the same precedence as in [Renderer.Render]. For example, a kustomization file can be a
+	// template.
 	switch {
 	case err != nil:
+		// The path is not a folder of the source. The error is returned below.
 	case src.IsChart():
 		found.Charts = []string{src.Root()}
 	case hasTemplates(in, folder):
+		// Nothing is evaluated, so the time does not matter.
 		return needsOfTemplates(templateInput(in, src, time.Time{}))
 	case tree.KustomizationFile(src.FS, src.Root()) != "":
 		return kustomize.Needs(src.FS, src.Root())
@@ -39,6 +44,7 @@ func needsOfTemplates(input template.Input) (component.SourceNeeds, error) {
 	if err != nil {
 		return component.SourceNeeds{}, err
 	}
+	// An outline is a kustomization file with its template actions blanked out.
 	outlines, err := template.Outlines(input)
 	if err != nil {
 		return component.SourceNeeds{}, err

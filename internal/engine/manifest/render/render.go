@@ -70,8 +70,10 @@ func (r *Renderer) Render(ctx context.Context, in spec.Input) (_ *spec.Output, e
 	if in.AnnotationPrefix == "" {
 		in.AnnotationPrefix = object.AnnotationPrefix
 	}
+
 	src := tree.New(in.Files)
 	if src.IsFile() {
+		// The user has named a single manifest. It is rendered like a folder without other files.
 		if src, err = src.OneFile(); err != nil {
 			return nil, err
 		}
@@ -80,23 +82,29 @@ func (r *Renderer) Render(ctx context.Context, in spec.Input) (_ *spec.Output, e
 	if err != nil {
 		return nil, err
 	}
+
+	// The order is the precedence of the formats: a chart, then templates, then a kustomization or plain YAML.
 	switch {
 	case src.IsChart() && in.Helm.Examine != nil:
+		// The caller wants no objects, only the keys of the values that have no effect.
 		unused, err := helm.UnusedValues(ctx, &r.charts, in, src)
 		return &spec.Output{UnusedValues: unused}, err
 	case src.IsChart():
 		return helm.Render(ctx, &r.charts, in, src)
 	case src.Chart:
+		// The user has asked for a chart, but the folder is none.
 		return nil, fmt.Errorf("%s has no Chart.yaml, but helm_chart requires a Helm chart. For other manifests, use directory",
 			src.FolderName())
 	case hasTemplates(in, folder):
 		return r.renderTemplates(ctx, in, src)
 	}
+
+	// These files are not templates. If they look like templates, the user has probably forgotten to set values.
 	out, err := r.renderManifests(ctx, in, src)
 	if out != nil {
 		err = errors.Join(append(object.Problems(err), out.RemoveUnevaluated())...)
 	}
-	return out, notTemplates(src, err)
+	return out, explainUnevaluated(src, err)
 }
 
 // renderManifests renders a folder without a Helm chart, after its templates are evaluated.

@@ -27,20 +27,24 @@ func hasTemplates(in spec.Input, folder fs.FS) bool {
 	return in.Values != nil || tree.Exists(folder, template.ConfigFile)
 }
 
-// notTemplates explains errors in files that look like templates, but were not evaluated.
-func notTemplates(src tree.Tree, err error) error {
+// explainUnevaluated explains errors in files that look like templates, but were not evaluated.
+func explainUnevaluated(src tree.Tree, err error) error {
 	if err == nil {
 		return nil
 	}
+
 	files := filesWithBraces(src)
 	problems := object.Problems(err)
 	for i, problem := range problems {
+		// The message names the file of the problem.
 		if !slices.ContainsFunc(files, func(name string) bool { return strings.Contains(problem.Error(), name) }) {
 			continue
 		}
+
 		const explained = "%w. This file contains {{, but it is not a template, because the component has no values. To evaluate it, set " +
 			"values = {}"
 		if known := new(object.Error); errors.As(problem, &known) {
+			// Keep the object and the file on the outside, where callers look for them.
 			problems[i] = &object.Error{ID: known.ID, Origin: known.Origin, Err: fmt.Errorf(explained, known.Err)}
 			continue
 		}
@@ -59,17 +63,20 @@ func filesWithBraces(src tree.Tree) []string {
 }
 
 // renderTemplates evaluates templates and renders the result. It evaluates them twice, to find the
-// values that change each time.
+// objects that change each time, such as a Secret with a random password.
 func (r *Renderer) renderTemplates(ctx context.Context, in spec.Input, src tree.Tree) (*spec.Output, error) {
 	input := templateInput(in, src, time.Now())
 	first, err := template.Evaluate(ctx, input)
 	if first == nil {
+		// There are no files to continue with. If only some templates fail, the other files may show more problems.
 		return nil, err
 	}
-	out, invalid := r.renderEvaluated(ctx, in, src, first, err)
-	if err := errors.Join(err, invalid); err != nil || in.ForComparison {
+	out, renderErr := r.renderEvaluated(ctx, in, src, first, err)
+	if err := errors.Join(err, renderErr); err != nil || in.ForComparison {
 		return out, err
 	}
+
+	// New random values of the second evaluation must differ from those of the first.
 	input.Unlike = first.Generated
 	again, err := evaluateAgain(ctx, input)
 	if err != nil {
@@ -78,6 +85,8 @@ func (r *Renderer) renderTemplates(ctx context.Context, in spec.Input, src tree.
 	if first.Equal(again) {
 		return out, nil
 	}
+
+	// Some files differ. Only their objects show which fields are affected.
 	other, err := r.renderEvaluated(ctx, in, src, again, nil)
 	if err != nil {
 		return nil, err
@@ -126,6 +135,7 @@ func templateInput(in spec.Input, src tree.Tree, now time.Time) template.Input {
 		Generated:          in.Generated,
 	}
 	if input.KubeVersion == "" {
+		// The cluster is not known, so templates get the same defaults as charts.
 		input.KubeVersion = helm.DefaultKubeVersion
 	}
 	if len(input.APIVersions) == 0 {
@@ -135,17 +145,18 @@ func templateInput(in spec.Input, src tree.Tree, now time.Time) template.Input {
 }
 
 // renderEvaluated renders the evaluated files. If some templates have failed, it still reads the
-// other files, unless a kustomization needs all of them.
+// other files, unless a kustomization needs all of them. evalErr is their error, which the caller reports.
 func (r *Renderer) renderEvaluated(
-	ctx context.Context, in spec.Input, src tree.Tree, result *template.Result, failed error,
+	ctx context.Context, in spec.Input, src tree.Tree, result *template.Result, evalErr error,
 ) (*spec.Output, error) {
 	src.Source = src.FS
 	src.FS = result.FS
 	src.Evaluated = result
-	src.Incomplete = failed != nil
+	src.Incomplete = evalErr != nil
 	if src.Incomplete && namesKustomization(src) {
 		return nil, nil
 	}
+
 	out, err := r.renderManifests(ctx, in, src)
 	if out != nil {
 		out.Notes = append(out.Notes, result.Notes...)

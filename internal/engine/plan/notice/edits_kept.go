@@ -39,8 +39,8 @@ func EditsKept(p preview.Preview, changes []*decide.Change) []Notice {
 		kept := slices.DeleteFunc(fields.MaskedPointers(inState), func(pointer string) bool {
 			mask, _ := jsonvalue.ValueAt(inState, pointer)
 			live, _ := fields.LiveValue(inState, change.Live.Object, pointer)
-			planned, rendered := jsonvalue.ValueAt(change.Object.Object,
-				fields.PlaceIn(change.Object.Object, inState, pointer))
+			inManifest := fields.PlaceIn(change.Object.Object, inState, pointer) // The index of a list item can differ.
+			planned, rendered := jsonvalue.ValueAt(change.Object.Object, inManifest)
 			return mask != fields.DriftedMask || !rendered || object.LeafText(planned) != object.LeafText(live)
 		})
 		if len(kept) > 0 {

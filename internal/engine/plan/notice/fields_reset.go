@@ -93,7 +93,8 @@ const metadataField = fieldIndent + ".metadata."
 // lostFieldOf disregards the values of labels and annotations, because a tool can give each object another one.
 func lostFieldOf(n Notice, line string) lostField {
 	const removed = " -> (removed)"
-	if path, _, _ := strings.Cut(line, ": "); strings.HasPrefix(line, metadataField) && strings.HasSuffix(line, removed) {
+	path, _, _ := strings.Cut(line, ": ")
+	if strings.HasPrefix(line, metadataField) && strings.HasSuffix(line, removed) {
 		line = path + ": (different values)" + removed
 	}
 	return lostField{n.remark, line}
@@ -109,7 +110,8 @@ func sumUpLostFields(notices []Notice) (single, common []Notice) {
 		for _, line := range n.lines[1:] {
 			field := lostFieldOf(n, line)
 			if objects[field] == nil {
-				fields, printed[field] = append(fields, field), line
+				fields = append(fields, field)
+				printed[field] = line
 			} else if printed[field] != line {
 				printed[field] = field.line
 			}
@@ -136,7 +138,8 @@ func sumUpLostFields(notices []Notice) (single, common []Notice) {
 		names := field.namesOf(objects[field])
 		at := slices.IndexFunc(common, func(n Notice) bool { return n.object == names && n.remark == field.remark })
 		if at < 0 {
-			at, common = len(common), append(common, noticeAbout(notices[0].topic, names, field.remark))
+			at = len(common)
+			common = append(common, noticeAbout(notices[0].topic, names, field.remark))
 		}
 		common[at].lines = append(common[at].lines, printed[field])
 	}

@@ -18,7 +18,8 @@ var topicForeignKeys = &topic{
 func ForeignKeys(s *session.Access, changes []*decide.Change) (notices []Notice) {
 	for _, change := range changes {
 		kept, removed := send.ForeignKeys(s, change)
-		lines := append(phrase.Indented(fieldIndent+"removes ", removed), phrase.Indented(fieldIndent+"keeps ", kept)...)
+		lines := phrase.Indented(fieldIndent+"removes ", removed)
+		lines = append(lines, phrase.Indented(fieldIndent+"keeps ", kept)...)
 		notices = append(notices, noticeOf(topicForeignKeys, blockOf(change.ID.String(), lines)...)...)
 	}
 	return notices

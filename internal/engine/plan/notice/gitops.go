@@ -137,9 +137,9 @@ func (d directives) isAppliedAnyway(rule gitOpsRule) bool {
 	case argoHook:
 		return rule.when == written && d.isSyncHook()
 	case helmHook:
-		return d.isSyncHook() || slices.ContainsFunc(
-			[]string{"pre-install", "post-install", "pre-upgrade", "post-upgrade"},
-			func(event string) bool { return d.has(helmHook, event) })
+		hasEvent := func(event string) bool { return d.has(helmHook, event) }
+		return d.isSyncHook() ||
+			slices.ContainsFunc([]string{"pre-install", "post-install", "pre-upgrade", "post-upgrade"}, hasEvent)
 	}
 	return false
 }
@@ -178,12 +178,13 @@ func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found
 			delete(h.directives, fluxPrefix+"ssa")
 		}
 
+		isWritten := h.handling != 0
+		onlyOthersAreWritten := !isWritten && len(writes) > 0
 		switch {
-		case h.handling != 0 && change.Policies.PurgeOrder == nil && h.isSyncHook():
+		case isWritten && change.Policies.PurgeOrder == nil && h.isSyncHook():
 			// Argo CD may delete the hook when it has succeeded. Here, that takes a purge-order.
 			h.handling |= notPurged
-		case h.handling == 0 && len(writes) > 0 && change.IsTask() &&
-			!hasOurAnnotation(change, prefix, "reconcile-policy"):
+		case onlyOthersAreWritten && change.IsTask() && !hasOurAnnotation(change, prefix, "reconcile-policy"):
 			// Argo CD would run a hook again in this sync. With a reconcile policy, the user has decided that.
 			h.handling |= notRepeated
 		}
@@ -194,7 +195,8 @@ func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found
 		all = append(all, h)
 	}
 
-	deleted := deletedBy(pruned, set.Removals, func(item record.Item) *unstructured.Unstructured { return live[item.ID] })
+	liveObjectOf := func(item record.Item) *unstructured.Unstructured { return live[item.ID] }
+	deleted := deletedBy(pruned, set.Removals, liveObjectOf)
 	return gitOpsNotices(prefix, append(all, deleted...))
 }
 
@@ -209,10 +211,11 @@ func GitOpsWithoutCluster(prefix string, wants []*component.Want) []Notice {
 
 // gitOpsOfDeletion is [GitOps] for the deletion of a component, whose plan knows only the manifests in state.
 func gitOpsOfDeletion(prefix string, removals []*record.Removal, prior *record.Prior) []Notice {
-	return gitOpsNotices(prefix, deletedBy(destroyed, removals, func(item record.Item) *unstructured.Unstructured {
+	manifestOf := func(item record.Item) *unstructured.Unstructured {
 		content, _ := object.DecodeCanonical(prior.Objects[item.Key]) // A missing object has no text.
 		return &unstructured.Unstructured{Object: content}
-	}))
+	}
+	return gitOpsNotices(prefix, deletedBy(destroyed, removals, manifestOf))
 }
 
 // deletedBy returns the objects that are deleted although their own delete policy does not ask for it.
@@ -221,8 +224,10 @@ func deletedBy(
 ) (all []handledObject) {
 	for _, removal := range removals {
 		item := removal.Item
-		if asked := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete; !asked &&
-			!removal.Orphan && !item.Purged() {
+		asksForDeletion := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete
+		// An orphaned object stays. A purged one was deleted when its work was done.
+		isDeletedNow := !removal.Orphan && !item.Purged()
+		if isDeletedNow && !asksForDeletion {
 			h := handledObject{item.Key, directivesOf(read(item)), how}
 			if item.DeleteExplicit {
 				delete(h.directives, helmPolicy) // The object's own policy overrides it, also in a chart.
@@ -279,8 +284,8 @@ func gitOpsNotices(prefix string, objects []handledObject) (notices []Notice) {
 
 		head := " " + strings.TrimSuffix(rule.key+": "+rule.value, ": ") + "   on " + phrase.Shortened(keys)
 		advice := strings.Split(strings.ReplaceAll(rule.advice, "PREFIX", prefix), "\n")
-		notices = append(notices, noticeOf(topicGitOps,
-			append([]string{head}, phrase.Indented(fieldIndent, advice)...)...)...)
+		lines := append([]string{head}, phrase.Indented(fieldIndent, advice)...)
+		notices = append(notices, noticeOf(topicGitOps, lines...)...)
 	}
 	return notices
 }

@@ -28,7 +28,8 @@ type syncPlace struct {
 func outOfSyncOrder(writes []*decide.Change, prefix string) map[*decide.Change]bool {
 	var places []syncPlace
 	for _, change := range writes {
-		d, place := directivesOf(change.Object), syncPlace{Change: change, rank: order.RankOf(change.ID.GroupKind())}
+		d := directivesOf(change.Object)
+		place := syncPlace{Change: change, rank: order.RankOf(change.ID.GroupKind())}
 		place.wave, _ = strconv.Atoi(d[argoWave]) // It is 0 without a number.
 		switch {
 		case d.has(argoHook, "PreSync"):
@@ -65,9 +66,10 @@ var workloadRank = order.RankOf(object.JobKind)
 // overtakes reports whether an object waits for another one in Argo CD, but not in this apply. Objects such as
 // ConfigMaps and CRDs need no wave, because they are written before all workloads and custom resources.
 func (p syncPlace) overtakes(other syncPlace) bool {
+	isLaterInArgo := cmp.Or(cmp.Compare(p.phase, other.phase), cmp.Compare(p.wave, other.wave)) > 0
 	switch {
-	case cmp.Or(cmp.Compare(p.phase, other.phase), cmp.Compare(p.wave, other.wave)) <= 0:
-		return false // In Argo CD, p does not come after the other object.
+	case !isLaterInArgo:
+		return false
 	case p.Policies.ApplyOrder != other.Policies.ApplyOrder:
 		// The provider's waves decide. A reversed order matters only for workloads and later kinds.
 		return p.Policies.ApplyOrder < other.Policies.ApplyOrder && max(p.rank, other.rank) >= workloadRank

@@ -32,7 +32,8 @@ func pruneAdvice(losses preview.Losses, prefix string) string {
 // howToKeep returns the advice for one loss. It depends on the object whose deletion destroys the data.
 func howToKeep(lost preview.Loss, prefix string) string {
 	annotation := orphanAnnotation(prefix) + " (kubectl annotate is enough)."
-	switch kind := lost.DataOwner.GroupKind(); {
+	kind := lost.DataOwner.GroupKind()
+	switch {
 	case kind == object.StatefulSetKind:
 		return " To keep the PVCs of a StatefulSet, first apply whenDeleted: Retain in its persistentVolumeClaimRetentionPolicy, " +
 			"with the former names and version."

@@ -46,8 +46,12 @@ func ReplacedLoadBalancers(
 	defer cancel()
 	var notices []Notice
 	for _, item := range prior.Items() {
+		if !traffic.IsService(item.ID) {
+			continue
+		}
+
 		// A Service keeps its load balancer if it is orphaned, or moves to another component of the run.
-		if !traffic.IsService(item.ID) || record.RemovalOf(item, true).Orphan || prior.Private.MovesTo[item.Key] != "" {
+		if record.RemovalOf(item, true).Orphan || prior.Private.MovesTo[item.Key] != "" {
 			continue
 		}
 

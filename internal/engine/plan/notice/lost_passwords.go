@@ -25,7 +25,11 @@ func lostPasswords(prefix string, removals []*record.Removal, prior *record.Prio
 		stateJSON := prior.Objects[removal.Item.Key]
 		namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: item.ID.Namespace}
 		// Only a deleted StatefulSet whose PVCs stay matters. In a deleted Namespace, they do not stay.
-		if removal.Orphan || deleted[namespace] || !orphansPVCs(prior, item) || len(pvcsThatStay(item, stateJSON)) == 0 {
+		if removal.Orphan || deleted[namespace] {
+			continue
+		}
+		leavesPVCs := orphansPVCs(prior, item) && len(pvcsThatStay(item, stateJSON)) > 0
+		if !leavesPVCs {
 			continue
 		}
 

@@ -111,7 +111,7 @@ func (t *topic) linesOf(notices []Notice) []string {
 // body joins the notices of the topic.
 func (t *topic) body(notices []Notice) []string {
 	single := notices
-	common := []Notice(nil)
+	var common []Notice
 	if t.sumUp != nil {
 		single, common = t.sumUp(notices)
 	}

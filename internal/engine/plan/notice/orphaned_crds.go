@@ -28,7 +28,8 @@ func orphanedObjects(removals []*record.Removal, reasons map[string]string) (not
 		if reason, stays := reasons[removal.Item.Key]; stays {
 			n := noticeAbout(topicStays, removal.Item.Key, reason)
 			// A CRD that stays because of its data keeps a line of its own.
-			if group := definedGroup(removal.Item.ID); !mixed[group] && !removal.KeepsData {
+			group := definedGroup(removal.Item.ID)
+			if !mixed[group] && !removal.KeepsData {
 				n.group = group
 			}
 			notices = append(notices, n)
@@ -57,7 +58,8 @@ func sumUpOrphanedCRDs(notices []Notice) (all, _ []Notice) {
 	}
 
 	for _, n := range notices {
-		switch groupOfEach := groups[n.remark]; {
+		groupOfEach := groups[n.remark]
+		switch {
 		case n.group == "", len(groupOfEach) < many:
 			all = append(all, n)
 		case !summed[n.remark]:

@@ -29,9 +29,13 @@ func Patched(
 ) []Notice {
 	// Compare with what the patch really sends, which lacks the provider's annotations and the ignored fields.
 	want := *change.Want
+	want.Object = &unstructured.Unstructured{Object: send.PatchContent(s, change)}
+	want.Ignored = nil
 	sent := *change
-	want.Object, want.Ignored, sent.Want = &unstructured.Unstructured{Object: send.PatchContent(s, change)}, nil, &want
-	return slices.Concat(differencesOf(topicPatched, s, change, predicted), ValuesReplaced(ctx, s, &sent, predicted))
+	sent.Want = &want
+
+	differences := differencesOf(topicPatched, s, change, predicted)
+	return slices.Concat(differences, ValuesReplaced(ctx, s, &sent, predicted))
 }
 
 // Restored lists the values that an object gets back when its patch leaves the component.
@@ -44,6 +48,6 @@ func differencesOf(
 	about *topic, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured,
 ) []Notice {
 	lines := display.ViewOf(s.OwnerLabels(), change).Differences(change.Live, predicted)
-	return append(noticeOf(about, blockOf(change.ID.String(), lines)...),
-		Restart(change, overview.RestartNone, predicted)...)
+	notices := noticeOf(about, blockOf(change.ID.String(), lines)...)
+	return append(notices, Restart(change, overview.RestartNone, predicted)...)
 }

@@ -40,9 +40,11 @@ func Leftovers(changes []*decide.Change) (notices []Notice) {
 // that runs again, unless the object can hold data.
 func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	var why string
+	hasData := loss.IsData(change.ID.GroupKind())
+
 	// The first reason that applies is printed. A leftover comes first, because it is a hook, which the second case
 	// would pass over. The update policy comes last, because the other reasons say more.
-	switch hasData := loss.IsData(change.ID.GroupKind()); {
+	switch {
 	case change.Leftover:
 		why = leftByHelm
 	case change.Action != decide.Recreate, change.Hook != nil && !hasData:

@@ -34,7 +34,9 @@ func Restart(change *decide.Change, announced overview.Restart, predicted *unstr
 	if predicted == nil || object.HasNoReplicas(change.Live.Object) {
 		return nil
 	}
-	switch pods := preview.RestartedPods(change.Live.Object, predicted.Object); {
+
+	pods := preview.RestartedPods(change.Live.Object, predicted.Object) // For example "3 pods"; empty for none.
+	switch {
 	case pods != "" && announced == overview.RestartNone:
 		return []Notice{noticeOfPods(topicRestartUnannounced, change.ID, "   restarts "+pods)}
 	case pods == "" && announced != overview.RestartNone:

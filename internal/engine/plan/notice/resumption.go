@@ -12,7 +12,8 @@ func Corrections(p preview.Preview) []string {
 	for _, item := range p.Baseline.Record.Inventory {
 		planned, stays := p.Planned.Objects[item.Key]
 		// Only an object that was applied, stays, and has a known new content can be compared.
-		if !stays || item.Planned == "" || item.Planned == planned || p.Planned.UnknownContent[item.Key] {
+		canCompare := stays && item.Planned != "" && !p.Planned.UnknownContent[item.Key]
+		if !canCompare || item.Planned == planned {
 			continue
 		}
 

@@ -112,13 +112,14 @@ func needsOf(ctx context.Context, s *session.Access, set decide.ChangeSet) []nee
 	var needs []neededPermission
 	for access, objects := range ids {
 		n := neededPermission{Permission: access}
-		var ids []string
+		var keys []string
 		for _, id := range objects {
-			n.names, ids = append(n.names, id.Name), append(ids, id.String())
+			n.names = append(n.names, id.Name)
+			keys = append(keys, id.String())
 		}
 
-		slices.Sort(ids)
-		n.purpose = "delete " + phrase.Listed(ids)
+		slices.Sort(keys)
+		n.purpose = "delete " + phrase.Listed(keys)
 		needs = append(needs, n)
 	}
 
@@ -132,8 +133,11 @@ func ReadOnly(ctx context.Context, s *session.Access, id component.Identity, rec
 	n := neededPermission{Permission: cluster.Permission{Verb: "create", Type: record.SecretType, Namespace: id.Namespace}}
 	if rec != nil {
 		// A role may grant access to an existing record by its name.
-		n.Verb, n.names = "update", []string{record.SecretName(id.Name)}
+		n.Verb = "update"
+		n.names = []string{record.SecretName(id.Name)}
 	}
+
+	// The provider's own user writes the record, even if the component has a service account.
 	missing := describeIfMissing(ctx, s.AsProvider(), n)
 	if missing == "" {
 		return nil

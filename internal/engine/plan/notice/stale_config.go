@@ -22,16 +22,16 @@ func StaleConfig(p preview.Preview, changes []*decide.Change) (notices []Notice)
 
 	for _, change := range changes {
 		// New pods read the new configuration anyway, so the notice is for workloads that keep their running ones.
-		if change.Live == nil || change.Hook != nil || change.Action == decide.Recreate ||
-			!p.KeepsRunningPods(change.Want) {
+		getsNewPods := change.Live == nil || change.Hook != nil || change.Action == decide.Recreate
+		if getsNewPods || !p.KeepsRunningPods(change.Want) {
 			continue
 		}
 
 		changed := changedConfigOf(p, change, changes)
 		if len(changed) > 0 &&
 			generated.HasRestartAnnotation(change.Want, p.Desired.Rendered.Generated, p.Desired.HelmGeneratedFields) {
-			notices = append(notices, noticeOf(topicStaleConfig,
-				" "+change.Key+"   reads changed data of "+phrase.Listed(changed))...)
+			line := " " + change.Key + "   reads changed data of " + phrase.Listed(changed)
+			notices = append(notices, noticeOf(topicStaleConfig, line)...)
 		}
 	}
 	return notices

@@ -37,12 +37,13 @@ func Staying(s *session.Access, change *decide.Change, found send.Prediction) []
 		}
 
 		asked, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
-		if size, _ := jsonvalue.ValueAt(change.Live.Object, pointer); object.CompareSizes(size, asked) > 0 {
+		size, _ := jsonvalue.ValueAt(change.Live.Object, pointer)
+		if object.CompareSizes(size, asked) > 0 {
 			staying = staying.Union(fieldpath.NewSet(fields.PathOf(pointer)))
 		}
 	}
 
-	return noticeOf(topicValuesStay, blockOf(change.ID.String(),
-		display.ViewOf(s.OwnerLabels(), change).
-			FieldDifferences(staying, cmp.Or(found.Written, change.Live), change.Object))...)
+	afterApply := cmp.Or(found.Written, change.Live)
+	lines := display.ViewOf(s.OwnerLabels(), change).FieldDifferences(staying, afterApply, change.Object)
+	return noticeOf(topicValuesStay, blockOf(change.ID.String(), lines)...)
 }

@@ -31,10 +31,11 @@ func KeepsRunning(p preview.Preview) []Notice {
 			continue // It is paused if its workload is stopped.
 		}
 
-		// Every kind with a field that stops it counts, and so do DaemonSets and Pods. A patched object belongs to
-		// somebody else, and a Pod that runs once ends by itself.
+		// Every kind with a field that stops it counts, and so do DaemonSets and Pods.
 		runsPods := stops || kind == object.DaemonSetKind || kind == object.PodKind
-		if runsPods && !want.Stopped && !want.IsPatch() && !want.Policies.StatusHints.RunsOnce {
+		// A patched object belongs to somebody else, and a Pod that runs once ends by itself.
+		needsNoStop := want.IsPatch() || want.Policies.StatusHints.RunsOnce
+		if runsPods && !want.Stopped && !needsNoStop {
 			lines = append(lines, " "+want.ID.String())
 		}
 	}

@@ -38,8 +38,8 @@ func CRDHeldBack(change *decide.Change, report stored.Report) []Notice {
 func StoredObjects(change *decide.Change, report stored.Report) []Notice {
 	notices := aboutInstances(topicStoredObjectsUnfit, change, report.Lines())
 	if report.Unchecked != "" {
-		notices = append(notices, noticeOf(topicInstancesUnchecked,
-			fmt.Sprintf(" %s   %s", change.ID, report.Unchecked))...)
+		line := fmt.Sprintf(" %s   %s", change.ID, report.Unchecked)
+		notices = append(notices, noticeOf(topicInstancesUnchecked, line)...)
 	}
 	return notices
 }

@@ -55,7 +55,8 @@ func WithoutOperator(component string, all []safeguard.WithoutOperator) []Notice
 		if resources.Refused {
 			refused = append(refused, line)
 		} else {
-			orphaned, patterns = append(orphaned, line), append(patterns, strconv.Quote(resources.Kind.String()))
+			orphaned = append(orphaned, line)
+			patterns = append(patterns, strconv.Quote(resources.Kind.String()))
 		}
 	}
 

@@ -42,7 +42,10 @@ func UnmountedPVCs(all []Unmounted) []Notice {
 // WithoutUnmounted drops the notices that PVCs stay in the cluster, if [UnmountedPVCs] already says so. keys are the
 // keys of the unmounted PVCs. A notice begins with the key of its object.
 func WithoutUnmounted(staying []Notice, keys []string) []Notice {
-	return slices.DeleteFunc(staying, func(n Notice) bool { return slices.Contains(keys, strings.Fields(n.lines[0])[0]) })
+	return slices.DeleteFunc(staying, func(n Notice) bool {
+		key := strings.Fields(n.lines[0])[0]
+		return slices.Contains(keys, key)
+	})
 }
 
 // ReplacedMounts warns about the PVCs of a component that gets another name. Most charts name them after the release.
@@ -54,7 +57,8 @@ func ReplacedMounts(id component.Identity, prior record.Prior) []fault.Warning {
 		}
 
 		for _, mount := range loss.MountsIn(item.ID, item.Planned) {
-			all = append(all, Unmounted{mount.Printed(mount.PVC, item.ID, item.Planned), item.ID})
+			pvcKey := mount.Printed(mount.PVC, item.ID, item.Planned)
+			all = append(all, Unmounted{PVC: pvcKey, Workload: item.ID})
 		}
 	}
 

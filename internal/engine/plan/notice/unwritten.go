@@ -39,8 +39,8 @@ func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []
 	live := change.Live.DeepCopy()
 	observe.KeepPolicies(s, live.Object, change.Object.Object)
 	differing, asked := differingFields(ctx, s, change, live)
-	return noticeOf(topicUnwritten, blockOf(change.ID.String(),
-		display.ViewOf(s.OwnerLabels(), change).FieldDifferences(differing, live, asked))...)
+	lines := display.ViewOf(s.OwnerLabels(), change).FieldDifferences(differing, live, asked)
+	return noticeOf(topicUnwritten, blockOf(change.ID.String(), lines)...)
 }
 
 // unwrittenFieldsIn returns the lines of [Unwritten] for an object that state shows. It leaves out
@@ -87,7 +87,8 @@ func UnwrittenInState(p preview.Preview) []Notice {
 	}
 	var notices []Notice
 	for _, key := range slices.Sorted(maps.Keys(p.Planned.CreateOnceManifests)) {
-		notices = append(notices, noticeOf(topicUnwritten, unwrittenFieldsIn(p.Component, p.Planned, wants[key])...)...)
+		lines := unwrittenFieldsIn(p.Component, p.Planned, wants[key])
+		notices = append(notices, noticeOf(topicUnwritten, lines...)...)
 	}
 	return notices
 }

@@ -52,15 +52,16 @@ func (p Planned) KnowsAdoptions() bool { return !anyOf(p.CreateOrAdopt) }
 // countsWith returns the counts with the new objects divided into created, adopted and undecided ones. [Describe] has
 // counted all of them as created. undecided has the keys of those that may be either.
 func (p Planned) countsWith(undecided map[string]bool) counts {
-	all, adopted := p.counts, overview.Entry{Verb: overview.Adopted, Apply: p.Apply}.String()
+	all := p.counts
+	adopted := overview.Entry{Verb: overview.Adopted, Apply: p.Apply}.String()
 	for key, entry := range p.Changes {
 		switch {
 		case undecided[key]:
-			all.created = all.created - 1
-			all.undecided = all.undecided + 1
+			all.created--
+			all.undecided++
 		case entry == adopted:
-			all.created = all.created - 1
-			all.adopted = all.adopted + 1
+			all.created--
+			all.adopted++
 		}
 	}
 	return all

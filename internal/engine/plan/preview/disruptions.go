@@ -16,8 +16,8 @@ func Disruptions(c overview.Change) (lines []string) {
 
 	replacing := []overview.Verb{overview.Recreated, overview.UpdatedOrRecreated, overview.RanAgain}
 	for _, key := range slices.Sorted(maps.Keys(c.Entries)) {
-		if entry := overview.ParseEntry(c.Entries[key]); entry.Restart != overview.RestartNone ||
-			slices.Contains(replacing, entry.Verb) {
+		entry := overview.ParseEntry(c.Entries[key])
+		if entry.Restart != overview.RestartNone || slices.Contains(replacing, entry.Verb) {
 			lines = append(lines, key+": "+c.Entries[key])
 		}
 	}

@@ -76,11 +76,13 @@ func namesOnly(c overview.Change) []string {
 // [Estimate.Lines].
 func (e Estimate) change() (c overview.Change, complete bool) {
 	// The entries are described again from the masked objects, so that they do not depend on a placeholder.
-	p, m := e.Placeholders[0], e.maskDerivedFields()
+	p := e.Placeholders[0]
+	m := e.maskDerivedFields()
 	p.Planned.Objects = m.after
 	if p.Baseline.Prior != nil {
 		prior := *p.Baseline.Prior
-		prior.Objects, p.Baseline.Prior = m.before, &prior
+		prior.Objects = m.before
+		p.Baseline.Prior = &prior
 	}
 	p.Planned = Describe(p)
 	c = p.withNewObjectsKnown(p.Change())
@@ -91,7 +93,8 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 	}
 	maps.DeleteFunc(c.Unknown, func(key string, _ bool) bool { return m.uncertain[key] })
 	isUncertain := func(key string) bool { return m.uncertain[key] }
-	c.Deleted, c.Staying = slices.DeleteFunc(c.Deleted, isUncertain), slices.DeleteFunc(c.Staying, isUncertain)
+	c.Deleted = slices.DeleteFunc(c.Deleted, isUncertain)
+	c.Staying = slices.DeleteFunc(c.Staying, isUncertain)
 
 	otherHooks := e.Placeholders[1].Change().Hooks
 	c.Hooks = slices.DeleteFunc(c.Hooks, func(hook overview.Hook) bool {
@@ -160,15 +163,17 @@ func (e Estimate) maskDerivedFields() *masking {
 
 	for _, other := range others {
 		for _, key := range slices.Concat(first.Planned.Keys(), slices.Collect(maps.Keys(other))) {
-			if (m.after[key] == "") != (other[key] == "") {
+			inFirst := m.after[key] != ""
+			inOther := other[key] != ""
+			if inFirst != inOther {
 				m.uncertain[key] = true
 			}
 		}
 	}
 
 	for key, text := range first.Planned.Objects {
-		if !m.uncertain[key] &&
-			slices.ContainsFunc(others, func(other map[string]string) bool { return other[key] != text }) {
+		differs := func(other map[string]string) bool { return other[key] != text }
+		if !m.uncertain[key] && slices.ContainsFunc(others, differs) {
 			m.mask(key, others)
 		}
 	}
@@ -199,17 +204,19 @@ func (m *masking) mask(key string, others []map[string]string) {
 		return
 	}
 
+	// other is the last of others. If there are two, it has the former values.
+	hasFormerValues := len(others) > 1
 	for _, pointer := range pointers {
-		// other is the last of others. If there are two, it has the former values.
-		if value, _ := jsonvalue.ValueAt(other, pointer); len(others) > 1 {
-			if text, isText := value.(string); isText {
-				m.formerTexts[text] = true
-			}
+		value, _ := jsonvalue.ValueAt(other, pointer)
+		if text, isText := value.(string); isText && hasFormerValues {
+			m.formerTexts[text] = true
 		}
 		jsonvalue.SetValueAt(after, pointer, unknownMask)
+
 		// The keys of a map can derive from the value, too. A single former value needs no mask here, because the
 		// privacy of the change hides it.
-		switch old, _ := jsonvalue.ValueAt(before, pointer); old.(type) {
+		old, _ := jsonvalue.ValueAt(before, pointer)
+		switch old.(type) {
 		case map[string]any, []any:
 			jsonvalue.SetValueAt(before, pointer, formerMask)
 		}

@@ -75,14 +75,15 @@ func (p Preview) knowsFormerData(key string) bool {
 		return false
 	}
 
-	prior, planned := p.Baseline.Prior, jsonvalue.Object(p.Planned.Objects[key])
+	prior := p.Baseline.Prior
+	planned := jsonvalue.Object(p.Planned.Objects[key])
 	data, _ := jsonvalue.At(jsonvalue.Object(prior.Objects[key]), "data").(map[string]any)
 	for name, mask := range data {
 		// A mask has a version, which grows when the value changes.
 		stays := mask == jsonvalue.At(planned, "data", name)
 		hash := prior.Private.MaskedValues[key]["/data/"+jsonvalue.Escape(name)].Hash
 		// The hash is that of the applied value, so it says nothing about one that was changed outside Terraform.
-		if mask == fields.DriftedMask || !stays && !p.Component.Hidden.Own.Recognises(hash) {
+		if mask == fields.DriftedMask || (!stays && !p.Component.Hidden.Own.Recognises(hash)) {
 			return false
 		}
 	}

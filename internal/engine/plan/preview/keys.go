@@ -29,11 +29,12 @@ func (p Preview) RenamedKeys() map[string]object.ID {
 		// object in the state has existed, so its scope is known. Without a namespace in the manifest, nothing
 		// depends on the scope.
 		knowsScope := id.Namespace != "" || p.Baseline.Prior.Objects[item.Key] != "" || manifestID.Namespace == ""
+		keyLacksNamespace := id.Namespace != "" && item.ID != item.Key
 		switch {
 		case stays && knowsScope && manifestID.String() != item.Key:
 			// The same object is still rendered, and its manifest has gained or lost the namespace.
 			renamed[item.Key] = manifestID
-		case !stays && keyIsUsed && id.Namespace != "" && item.ID != item.Key:
+		case !stays && keyIsUsed && keyLacksNamespace:
 			// The key now means an object in another target_namespace. The former one needs its own, to be pruned.
 			renamed[item.Key] = id
 		}

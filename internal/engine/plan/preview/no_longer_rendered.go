@@ -25,11 +25,14 @@ func (p Planned) WithNoLongerRendered(base record.Baseline) Planned {
 		digest, known := base.Prior.Private.ManifestDigests[item.Key]
 		needsNoPrune := item.Purged() || isUnprunedHook(item, base.Prior.Private)
 		// Only an object of the recorded revision can stay in it: the state must have its digest and its JSON.
-		if rendered || !known || !needsNoPrune || base.Prior.Objects[item.Key] == "" {
+		stateJSON := base.Prior.Objects[item.Key]
+		inRecordedRevision := known && stateJSON != ""
+		if rendered || !needsNoPrune || !inRecordedRevision {
 			continue
 		}
 
-		p.Objects[item.Key], p.ManifestDigests[item.Key] = base.Prior.Objects[item.Key], digest
+		p.Objects[item.Key] = stateJSON
+		p.ManifestDigests[item.Key] = digest
 		p.NoLongerRendered = append(p.NoLongerRendered, item)
 	}
 	return p
@@ -50,7 +53,8 @@ func (d *describer) keepFormerHooks() {
 	if d.Baseline.Prior != nil {
 		prior = *d.Baseline.Prior
 	}
-	p, private := &d.Planned, prior.Private.Items()
+	private := prior.Private.Items()
+	p := &d.Planned
 	p.Objects = maps.Clone(p.Objects)
 
 	for _, item := range d.Baseline.Inventory() {

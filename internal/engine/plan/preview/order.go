@@ -27,8 +27,13 @@ func inWaves(rendered *desired.Rendered) []*component.Want {
 	}
 
 	return slices.DeleteFunc(wants, func(want *component.Want) bool {
-		return want.IsInactiveHook() ||
-			!want.JoinsWave(slices.ContainsFunc(want.Spellings(), func(key string) bool { return needed[key] }))
+		if want.IsInactiveHook() {
+			return true // This hook does not run in this revision.
+		}
+
+		// A dependency can name the object with or without its namespace.
+		isDependency := slices.ContainsFunc(want.Spellings(), func(key string) bool { return needed[key] })
+		return !want.JoinsWave(isDependency)
 	})
 }
 

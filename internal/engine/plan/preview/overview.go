@@ -60,8 +60,10 @@ func (p Preview) withNewObjectsKnown(c overview.Change) overview.Change {
 	unresolved := p.Desired.Unresolved()
 	c.Unknown = maps.Clone(c.Unknown)
 	for _, want := range p.Desired.Rendered.Wants {
-		if key := want.Key; c.Unknown[key] && c.Before[key] == "" &&
-			len(want.NondeterministicFields) > 0 && !slices.Contains(unresolved, key) {
+		key := want.Key
+		isNewAndUnknown := c.Unknown[key] && c.Before[key] == ""
+		// An unknown variable can leave more unknown than the generated fields.
+		if isNewAndUnknown && len(want.NondeterministicFields) > 0 && !slices.Contains(unresolved, key) {
 			delete(c.Unknown, key)
 		}
 	}

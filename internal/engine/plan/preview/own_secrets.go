@@ -33,7 +33,8 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 
 		own.Texts.AddGuesses(redact.InSecret(data, names))
 		for _, value := range data {
-			if text := string(value); strings.Contains(strings.TrimSpace(text), "\n") {
+			text := string(value)
+			if strings.Contains(strings.TrimSpace(text), "\n") {
 				// A text that repeats a part of this value is hidden as a whole, and not line by line.
 				own.Blocks.AddChoices(text)
 			} else if hidesVariables && redact.IsVariable(strings.TrimSpace(text)) {
@@ -54,7 +55,8 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 			for _, pointer := range pointers {
 				if value, exists := jsonvalue.ValueAt(content, pointer); exists && !fields.IsMasked(value) {
 					text := fmt.Sprint(value)
-					own.Fields[text], own.Lines[text] = true, secretLinesOf(text, pointer, pointers)
+					own.Fields[text] = true
+					own.Lines[text] = secretLinesOf(text, pointer, pointers)
 				}
 			}
 		}
@@ -89,7 +91,8 @@ func (p Preview) secrets() []*component.Want {
 // formerSecrets returns the secrets of the last apply that occur in changing objects, and the keyed hashes by which
 // it has recognised them. So it needs no refresh, and also finds a value that moves from a Secret to another object.
 func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
-	prior, dataKeys := p.Baseline.Prior, p.formerDataKeys()
+	prior := p.Baseline.Prior
+	dataKeys := p.formerDataKeys()
 	if len(dataKeys) == 0 {
 		return nil, nil
 	}
@@ -98,11 +101,13 @@ func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
 	// that differ.
 	candidates := map[string]bool{}
 	long := p.changedLongTexts()
-	for _, sides := range [][2]map[string]string{{prior.Objects, p.Planned.Objects}, {p.Planned.Objects, prior.Objects}} {
+	bothWays := [][2]map[string]string{{prior.Objects, p.Planned.Objects}, {p.Planned.Objects, prior.Objects}}
+	for _, sides := range bothWays {
 		for key, text := range sides[0] {
+			otherText := sides[1][key]
 			// The planned side of an unknown object can differ when Terraform plans again. Its prior side cannot.
 			unknown := p.Planned.UnknownContent[key] && text != prior.Objects[key]
-			if text == sides[1][key] || unknown {
+			if text == otherText || unknown {
 				continue
 			}
 
@@ -110,7 +115,7 @@ func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
 			for _, leaf := range jsonvalue.Texts(content) {
 				// The leaf is the size and digest of a long text. If that changes, the plan prints lines of the text
 				// itself.
-				if long[leaf] != "" && !strings.Contains(sides[1][key], leaf) {
+				if long[leaf] != "" && !strings.Contains(otherText, leaf) {
 					leaf = long[leaf]
 				}
 				for _, candidate := range redact.Candidates(leaf) {
@@ -124,8 +129,8 @@ func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
 	names := slices.Collect(maps.Keys(prior.Objects))
 	for candidate := range candidates {
 		// The stored hashes are those of a Secret's data, which is in base64.
-		hash := object.KeyedHash(p.Baseline.Record.Key,
-			object.LeafText(base64.StdEncoding.EncodeToString([]byte(candidate))))
+		encoded := base64.StdEncoding.EncodeToString([]byte(candidate))
+		hash := object.KeyedHash(p.Baseline.Record.Key, object.LeafText(encoded))
 		for _, key := range dataKeys[hash] {
 			hashes[hash] = true
 			// Not each value of a Secret is secret. A user name, for example, stays visible.
@@ -143,9 +148,10 @@ func (p Preview) formerDataKeys() map[string][]string {
 
 	keys := map[string][]string{}
 	for id, leaves := range p.Baseline.Prior.Private.MaskedValues {
+		isSecret := strings.HasPrefix(id, object.SecretKind.Kind+"/")
 		for pointer, leaf := range leaves {
-			if key, ok := strings.CutPrefix(pointer, "/data/"); ok && leaf.Hash != "" &&
-				strings.HasPrefix(id, object.SecretKind.Kind+"/") {
+			key, isData := strings.CutPrefix(pointer, "/data/")
+			if isSecret && isData && leaf.Hash != "" {
 				keys[leaf.Hash] = append(keys[leaf.Hash], jsonvalue.Unescape(key))
 			}
 		}

@@ -18,9 +18,12 @@ func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
 		before := prior.Objects[key]
 		after := p.Planned.Objects[key]
 		packed := prior.Private.Schemas[key]
-		if packed == nil || before == after || len(want.Secrets) > 0 || p.Planned.UnknownContent[key] {
+		isChangedCRD := packed != nil && before != after
+		mayPrint := len(want.Secrets) == 0 && !p.Planned.UnknownContent[key]
+		if !isChangedCRD || !mayPrint {
 			continue
 		}
+
 		was, err := crd.Unpack(packed)
 		if err != nil {
 			continue

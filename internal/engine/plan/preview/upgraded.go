@@ -13,8 +13,11 @@ import (
 // applied from the same manifests, and that have not drifted. This version may mask other fields of
 // them. That changes the state, but begins no revision and runs no Job again.
 func (p Preview) UnchangedSinceUpgrade() map[string]bool {
-	if p.Baseline.IsCreate() || p.Baseline.LacksRecord() ||
-		p.Baseline.Record.MigratedFrom == 0 || p.Component.Stopped {
+	if p.Baseline.IsCreate() || p.Baseline.LacksRecord() {
+		return nil
+	}
+	appliedByEarlierVersion := p.Baseline.Record.MigratedFrom != 0
+	if !appliedByEarlierVersion || p.Component.Stopped {
 		return nil
 	}
 
@@ -23,11 +26,13 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 	stamper := p.Stamper()
 	for _, want := range p.Desired.Rendered.Wants {
 		item := recorded[want.Key]
-		// The state differs from the record's text if the object has drifted. The digest of a hook can have a suffix
-		// for its step.
-		if item != nil && !p.Planned.UnknownContent[want.Key] &&
-			item.Planned == p.Baseline.Prior.Objects[want.Key] &&
-			strings.HasPrefix(item.Digest, stamper.Stamp(want)) {
+		if item == nil || p.Planned.UnknownContent[want.Key] {
+			continue
+		}
+
+		drifted := item.Planned != p.Baseline.Prior.Objects[want.Key]
+		// The digest of a hook can have a suffix for its step.
+		if !drifted && strings.HasPrefix(item.Digest, stamper.Stamp(want)) {
 			unchanged[want.Key] = true
 		}
 	}
@@ -55,8 +60,9 @@ func (p Preview) PriorManifestDigests() map[string]string {
 	// With the same source and inputs, only the provider can have changed which fields are masked or ignored.
 	rendered := cmp.Or(p.Desired.Running, p.Desired.Rendered)
 	acceptNewMasks := func(key string, want *component.Want) {
-		if before := digests[key]; before != "" &&
-			before != p.Planned.ManifestDigests[key] && before == p.formerDigest(key, want) {
+		before := digests[key]
+		digestChanges := before != "" && before != p.Planned.ManifestDigests[key]
+		if digestChanges && before == p.formerDigest(key, want) {
 			digests[key] = p.Planned.ManifestDigests[key]
 		}
 	}

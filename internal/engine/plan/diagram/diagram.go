@@ -74,9 +74,12 @@ func itemsOf(objects map[string]string) ([]*item, error) {
 		// Without details, the attribute has no manifests. The objects are drawn anyway, in wave 0 and without
 		// lines.
 		if content, err := object.DecodeCanonical(objects[key]); err == nil {
-			i.content, i.selector, i.podLabels = content, selectorOf(id, content), podLabelsOf(content)
-			policies, _ := component.PoliciesOf(
-				&unstructured.Unstructured{Object: content}, object.AnnotationPrefix, component.Defaults{})
+			i.content = content
+			i.selector = selectorOf(id, content)
+			i.podLabels = podLabelsOf(content)
+
+			manifest := &unstructured.Unstructured{Object: content}
+			policies, _ := component.PoliciesOf(manifest, object.AnnotationPrefix, component.Defaults{})
 			i.wave = policies.ApplyOrder
 		}
 		items = append(items, i)
@@ -110,7 +113,8 @@ func linesBetween(items []*item) []line {
 		for _, to := range items {
 			refers := needed[to] || from.selects(to)
 			if to != from && refers {
-				from.linked, to.linked = true, true
+				from.linked = true
+				to.linked = true
 				if from.wave <= to.wave {
 					lines = append(lines, line{from, to})
 				} else {

@@ -39,7 +39,9 @@ func (pv Previewer) Build(ctx context.Context, req desired.Request) (desired.Set
 	// The choice depends on the questions of both renderings. They go into a copy, because the renderer has cached
 	// the original.
 	chosen := *set.Rendered
-	chosen.Asked, set.Rendered = asked, &chosen
+	chosen.Asked = asked
+	set.Rendered = &chosen
+
 	// The second rendering's error is ignored, but an interruption must not be.
 	return set, ctx.Err()
 }
@@ -48,8 +50,8 @@ func (pv Previewer) Build(ctx context.Context, req desired.Request) (desired.Set
 func omittedCRDs(prior *record.Prior, set desired.Set) (omitted []object.Manifest) {
 	for _, item := range prior.Items() {
 		isItem := func(want *component.Want) bool { return want.ID == item.ID }
-		if item.ID.GroupKind() == crd.Kind && !item.OwnedByOthers &&
-			!slices.ContainsFunc(set.Rendered.Wants, isItem) {
+		isOwnCRD := item.ID.GroupKind() == crd.Kind && !item.OwnedByOthers
+		if isOwnCRD && !slices.ContainsFunc(set.Rendered.Wants, isItem) {
 			omitted = append(omitted, record.AppliedCRD(&item)...)
 		}
 	}

@@ -47,7 +47,8 @@ func readHistory(s *session.Access, id component.Identity, found *release.Histor
 	}
 
 	for _, r := range append([]*release.Release{found.Release}, found.Earlier...) {
-		if revision, err := h.readRevision(s, r); err == nil {
+		revision, err := h.readRevision(s, r)
+		if err == nil {
 			h.revisions = append(h.revisions, revision)
 		} else if r == found.Release {
 			return nil, err

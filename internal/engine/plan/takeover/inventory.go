@@ -40,9 +40,7 @@ func (h *helmHistory) inventory(
 	}
 
 	refreshed := private.Items()
-	applied, err := parallel.Map(ctx, s.Options.Workers, objects, func(
-		ctx context.Context, o helmObject,
-	) (*helmManifest, error) {
+	lastApplied := func(ctx context.Context, o helmObject) (*helmManifest, error) {
 		switch {
 		case len(o) == 1 && h.surelyBelongs(o):
 			// There is nothing to choose, as for each regular object of a release whose last upgrade has succeeded.
@@ -64,7 +62,9 @@ func (h *helmHistory) inventory(
 		}
 		// For example, a failed upgrade has ended before it created this object.
 		return nil, nil
-	})
+	}
+
+	applied, err := parallel.Map(ctx, s.Options.Workers, objects, lastApplied)
 	return slices.DeleteFunc(applied, func(m *helmManifest) bool { return m == nil }), err
 }
 
@@ -87,7 +87,8 @@ func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]helmObj
 			case superseded && (known || want.Hook == nil):
 				continue
 			case !known:
-				at, positions[want.ID] = len(objects), len(objects)
+				at = len(objects)
+				positions[want.ID] = at
 				objects = append(objects, nil)
 			case objects[at][0].Policies.Delete == component.DeleteOrphan:
 				// A newer revision asks to keep the object, although it may not have reached it.
@@ -144,8 +145,8 @@ func (o helmObject) closestTo(live *unstructured.Unstructured) *helmManifest {
 func agreement(manifest, live *unstructured.Unstructured) int {
 	count := 0
 	for at, leaf := range jsonvalue.Leaves(manifest.Object) {
-		if value, has := jsonvalue.ValueAt(live.Object, at.Pointer()); has &&
-			object.LeafText(value) == object.LeafText(leaf) {
+		value, has := jsonvalue.ValueAt(live.Object, at.Pointer())
+		if has && object.LeafText(value) == object.LeafText(leaf) {
 			count++
 		} else {
 			count--

@@ -101,8 +101,8 @@ func RecordOfRelease(
 
 // addHelmObject adds an object to the record of a release.
 func addHelmObject(rec *record.Record, m *helmManifest) {
-	item := itemOfRelease(
-		m.Want, record.Stamper{Key: rec.Key, Generation: rec.Generation}, m.planned.Objects[m.Key])
+	stamper := record.Stamper{Key: rec.Key, Generation: rec.Generation}
+	item := itemOfRelease(m.Want, stamper, m.planned.Objects[m.Key])
 	item.ElidedHashes = drift.ElidedHashesOfManifest(rec.Key, item, m.Object)
 
 	if m.Hook != nil && !rec.Installed {
@@ -128,17 +128,23 @@ func AddRelease(s *session.Access, rec *record.Record, found *release.History) e
 	}
 
 	history, err := readHistory(s, rec.Identity(s), found)
-	if err == nil {
-		rec.ReleaseSecrets, rec.ReleaseCRDs, rec.ReleaseInstalled = history.noteSecrets(s), history.crds(), !found.Uninstalled()
+	if err != nil {
+		return err
 	}
-	return err
+
+	rec.ReleaseSecrets = history.noteSecrets(s)
+	rec.ReleaseCRDs = history.crds()
+	rec.ReleaseInstalled = !found.Uninstalled()
+	return nil
 }
 
 // itemOfRelease returns the inventory entry of an object that Helm has applied. Hooks count as
 // completed, so that their absence does not make them run again.
 func itemOfRelease(want *component.Want, stamps record.Stamper, stateJSON string) record.Item {
 	item := record.ItemOf(want)
-	item.Planned, item.Phase, item.Digest = stateJSON, record.ItemReady, stamps.Stamp(want)
+	item.Planned = stateJSON
+	item.Phase = record.ItemReady
+	item.Digest = stamps.Stamp(want)
 
 	switch want.Policies.Reconcile {
 	case component.ReconcileOnce:
@@ -165,7 +171,8 @@ func inputsOfRelease(found *release.Release, wants []*component.Want) map[string
 		}
 	}
 
-	if values, some := withoutTexts(found.Values, secrets.String()); some && found.Values != nil {
+	values, anyLeft := withoutTexts(found.Values, secrets.String())
+	if anyLeft && found.Values != nil {
 		inputs["values"] = values
 	}
 	return inputs

@@ -21,6 +21,7 @@ var topicNoCABundle = &topic{
 // MissingCABundles names the webhook configurations that an update creates without a caBundle, and without running the
 // Job that may write it. Charts such as ingress-nginx have that Job as a hook, and the repair of drift runs no hook.
 func MissingCABundles(p preview.Preview, changes []*decide.Change) []Notice {
+	// A create is an installation, in which upgrade hooks have no part.
 	if p.Baseline.IsCreate() || !skipsPostUpgradeJobs(p.Planned.Hooks, changes) {
 		return nil
 	}

@@ -29,6 +29,7 @@ func EditsKept(p preview.Preview, changes []*decide.Change) []Notice {
 
 	var lines []string
 	for _, change := range changes {
+		// The refresh gives a secret field this mask if its live value is not the applied one.
 		refreshed := p.Baseline.Prior.Objects[change.Key]
 		if change.Live == nil || !strings.Contains(refreshed, fields.DriftedMask) {
 			continue

@@ -33,7 +33,8 @@ func FieldsReset(
 ) []Notice {
 	printed := *change
 	if change.OnlyLabelled {
-		// The values of the release are gone with its records, so nothing says which of Helm's fields are secret.
+		// The takeover of a Helm release has only labelled the object, and left its fields with Helm. The values of
+		// the release are gone with its records, so nothing says which of these fields are secret.
 		printed.Privacy.NoValues = true
 	}
 

@@ -162,12 +162,14 @@ func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found
 
 	// The provider runs Helm hooks as their charts intend.
 	changes := slices.DeleteFunc(slices.Clone(set.Changes), func(c *decide.Change) bool { return c.Hook != nil })
-	writes := slices.DeleteFunc(slices.Clone(changes), func(c *decide.Change) bool { return writeOf(c, differs) == 0 })
+	writes := slices.DeleteFunc(slices.Clone(changes), func(c *decide.Change) bool {
+		return handlingOfWrite(c, differs) == 0
+	})
 	misplaced := outOfSyncOrder(writes, prefix)
 
 	var all []handledObject
 	for _, change := range changes {
-		h := handledObject{change.Key, directivesOf(change.Object), writeOf(change, differs)}
+		h := handledObject{change.Key, directivesOf(change.Object), handlingOfWrite(change, differs)}
 
 		// Users pause Flux by annotating the live object.
 		const paused = fluxPrefix + "reconcile"
@@ -238,8 +240,9 @@ func deletedBy(
 	return all
 }
 
-// writeOf says whether an apply creates an object or changes its content. differs holds the adoptions that do.
-func writeOf(change *decide.Change, differs map[string]bool) handling {
+// handlingOfWrite says whether an apply creates an object or changes its content. It returns 0 for neither. differs
+// holds the adoptions that change their objects. Unwritten objects are ruled out first, because they can be missing.
+func handlingOfWrite(change *decide.Change, differs map[string]bool) handling {
 	switch {
 	case change.Action == decide.Keep, change.IsOwnedByOthers(), change.KeepsContent():
 		return 0

@@ -11,7 +11,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// Cause is an API version or an object that templates ask for, and what another component does with it.
+// Cause is something that templates ask the cluster for, and that another component of the run changes. What is the
+// API version or the object, and Does the verb for the change, as in "component X Does it".
 type Cause struct{ What, Component, Does string }
 
 // Influence is what other components of the run do to the objects of a component.

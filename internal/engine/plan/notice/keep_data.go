@@ -55,6 +55,7 @@ func passwordAdvice(losses preview.Losses, removals []*record.Removal, prefix st
 			secrets = append(secrets, removal.Item.Key)
 		}
 	}
+
 	if len(secrets) == 0 || !deletesVolumes(losses) {
 		return ""
 	}

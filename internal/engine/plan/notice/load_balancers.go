@@ -44,6 +44,7 @@ func ReplacedLoadBalancers(
 ) []fault.Warning {
 	ctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
 	defer cancel()
+
 	var notices []Notice
 	for _, item := range prior.Items() {
 		if !traffic.IsService(item.ID) {
@@ -57,6 +58,7 @@ func ReplacedLoadBalancers(
 
 		recorded, _ := object.DecodeCanonical(item.Planned) // An object that was never applied has no text.
 		ends := traffic.TypeOf(recorded) == corev1.ServiceTypeLoadBalancer
+		// If the cluster answers, the live Service decides. A load balancer without an address has nothing to lose.
 		if s.Cluster != nil {
 			if live, err := observe.GetItem(ctx, s, &item); err == nil {
 				ends = traffic.HasLoadBalancer(live)

@@ -17,7 +17,8 @@ var topicLookedUp = &topic{
 }
 
 // Lookups names the objects that the templates of the component look up in vain, although a component of another
-// provider configuration creates them. The forecast of this process does not have such a component.
+// provider configuration creates them. Each configuration has its own process, so the rendering could not take that
+// component's objects into account.
 func Lookups(tracker *moves.Tracker, p preview.Preview, changes []*decide.Change) []Notice {
 	var lines []string
 	for _, id := range p.Desired.Rendered.Missed {

@@ -36,6 +36,7 @@ func Restart(change *decide.Change, announced overview.Restart, predicted *unstr
 	}
 
 	pods := preview.RestartedPods(change.Live.Object, predicted.Object) // For example "3 pods"; empty for none.
+	// Only a dry run that contradicts the announcement is worth a notice.
 	switch {
 	case pods != "" && announced == overview.RestartNone:
 		return []Notice{noticeOfPods(topicRestartUnannounced, change.ID, "   restarts "+pods)}

@@ -47,7 +47,7 @@ type neededPermission struct {
 // have yet. Another resource of the run may grant it. If the API server does not answer such questions
 // for the user, there is no notice, and the apply fails instead.
 func MissingRights(ctx context.Context, s *session.Access, set decide.ChangeSet) []Notice {
-	lines := parallel.Collect(ctx, s.Options.Workers, needsOf(ctx, s, set), func(n neededPermission) string {
+	lines := parallel.Collect(ctx, s.Options.Workers, neededToDelete(ctx, s, set), func(n neededPermission) string {
 		if missing := describeIfMissing(ctx, s, n); missing != "" {
 			return fmt.Sprintf(" %s   needed to %s", missing, n.purpose)
 		}
@@ -63,6 +63,7 @@ func describeIfMissing(ctx context.Context, s *session.Access, n neededPermissio
 		return ""
 	}
 
+	// A role with resourceNames denies the question about the type, so ask about each object.
 	for _, name := range n.names {
 		one := n.Permission
 		one.Name = name
@@ -71,6 +72,7 @@ func describeIfMissing(ctx context.Context, s *session.Access, n neededPermissio
 		}
 	}
 
+	// Without names, as for a create, only the permission for the type counts.
 	if len(n.names) == 0 {
 		return describeAccess(n.Permission)
 	}
@@ -86,8 +88,9 @@ func describeAccess(access cluster.Permission) string {
 	return text
 }
 
-// needsOf returns the permissions to delete the objects that leave the component or are recreated, each of them once.
-func needsOf(ctx context.Context, s *session.Access, set decide.ChangeSet) []neededPermission {
+// neededToDelete returns the permissions to delete the objects that leave the component or are recreated, each of
+// them once.
+func neededToDelete(ctx context.Context, s *session.Access, set decide.ChangeSet) []neededPermission {
 	// Group the objects by the permission that their deletion needs.
 	ids := map[cluster.Permission][]object.ID{}
 	for _, change := range set.Changes {
@@ -151,6 +154,7 @@ func ReadOnly(ctx context.Context, s *session.Access, id component.Identity, rec
 func Untried(s *session.Access, changes []*decide.Change) []Notice {
 	var recreated, losing, lines []string
 	for _, change := range changes {
+		// Forbidden is set if the API server has refused the dry run, because the user may not write the object.
 		if change.Forbidden != nil && mayBeRecreated(s, change) {
 			recreated = append(recreated, change.ID.String())
 		}
@@ -178,6 +182,8 @@ func mayBeRecreated(s *session.Access, change *decide.Change) bool {
 	if change.Action != decide.Update {
 		return false
 	}
+
+	// A StatefulSet with a larger PVC template is recreated around its running pods.
 	grows := send.KeepsPods(change) && send.WithoutGrowth(s, change) != nil
 	return grows || change.MayBeRecreated(s.Options.FieldManager)
 }

@@ -10,8 +10,8 @@ var topicServer = &topic{
 	title: "The API server warns about {n} {object|objects} of component {component}",
 }
 
-// Server passes on the warnings of the API server. It leaves out those about objects that were tried
-// in another namespace, whose policies differ.
+// Server passes on the warnings of the API server. If an object's namespace does not exist yet, its dry run uses
+// "default", whose policies differ. Those warnings are stored under another ID, and so are left out.
 func Server(s *session.Access, changes []*decide.Change, apiWarnings *cluster.Warnings) []Notice {
 	var notices []Notice
 	for _, change := range changes {

@@ -30,7 +30,8 @@ func Staying(s *session.Access, change *decide.Change, found send.Prediction) []
 		staying = fields.Filter(staying, func(path fieldpath.Path) bool { return !asksForDefault(former, path) })
 	}
 
-	// A volume cannot shrink, so a PVC that has grown keeps its size.
+	// Filled are the fields in which the update keeps the cluster's value. One of them is the size of a PVC that has
+	// grown, because a volume cannot shrink.
 	for _, pointer := range change.Filled {
 		if !strings.HasSuffix(pointer, "/storage") {
 			continue

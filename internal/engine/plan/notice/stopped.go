@@ -26,7 +26,7 @@ func KeepsRunning(p preview.Preview) []Notice {
 	var lines []string
 	for _, want := range p.Desired.Rendered.Wants {
 		kind := want.ID.GroupKind()
-		_, stops := want.Switch()
+		_, stops := want.Switch() // Its kind has a field that stops it, such as the replicas.
 		if object.IsAutoscaler(kind) && !want.Policies.Reconcile.WritesOnce() {
 			continue // It is paused if its workload is stopped.
 		}
@@ -46,7 +46,7 @@ func KeepsRunning(p preview.Preview) []Notice {
 // withoutStopFields returns set without the fields that stopping and starting a component change, such as the replicas.
 // They are no edits to warn of: whoever set these fields before gets them back.
 func withoutStopFields(s *session.Access, change *decide.Change, set *fieldpath.Set) *fieldpath.Set {
-	field, has := change.Switch()
+	field, has := change.Switch() // This is the field that stops an object of this kind.
 	_, wasStopped := s.OwnerLabels().StoppedAt(change.Live)
 	usesSwitch := wasStopped || change.Stopped
 	if !has || !usesSwitch {

@@ -30,13 +30,13 @@ var (
 
 // CRDHeldBack says why a CRD keeps its live content.
 func CRDHeldBack(change *decide.Change, report stored.Report) []Notice {
-	return aboutInstances(topicCRDHeldBack, change, report.Obstacles())
+	return noticeAboutStoredObjects(topicCRDHeldBack, change, report.Obstacles())
 }
 
 // StoredObjects names the objects that lose a value, become invalid or lose their version when a CRD
 // changes. It also says if some were not checked.
 func StoredObjects(change *decide.Change, report stored.Report) []Notice {
-	notices := aboutInstances(topicStoredObjectsUnfit, change, report.Lines())
+	notices := noticeAboutStoredObjects(topicStoredObjectsUnfit, change, report.Lines())
 	if report.Unchecked != "" {
 		line := fmt.Sprintf(" %s   %s", change.ID, report.Unchecked)
 		notices = append(notices, noticeOf(topicInstancesUnchecked, line)...)
@@ -44,8 +44,8 @@ func StoredObjects(change *decide.Change, report stored.Report) []Notice {
 	return notices
 }
 
-// aboutInstances returns a notice that lists stored objects below their CRD, or nothing if there are none.
-func aboutInstances(about *topic, change *decide.Change, instances []string) []Notice {
+// noticeAboutStoredObjects returns a notice that lists stored objects below their CRD, or nothing if there are none.
+func noticeAboutStoredObjects(about *topic, change *decide.Change, instances []string) []Notice {
 	return noticeOf(about, blockOf(change.ID.String(), phrase.Indented("     ", FirstObjects(instances)))...)
 }
 

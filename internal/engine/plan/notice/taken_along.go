@@ -12,7 +12,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// contentLines returns the lines about the objects of others in a deleted Namespace or CRD.
+// contentLines returns the lines about the objects of others in a deleted Namespace or CRD. It names those that block
+// the deletion, those that may block it, those that are deleted along, and the kinds that could not be listed.
 func contentLines(content safeguard.Content) (lines []string) {
 	if n := len(content.Obstacles); n > 0 {
 		lines = append(lines,

@@ -2,7 +2,7 @@ package notice
 
 import "github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 
-var topicUnwanted = &topic{
+var topicMustBeAbsent = &topic{
 	title:    "Component {component} will delete {n} {object|objects} that must be absent",
 	closing:  " The manifests have the annotation PREFIX/reconcile-policy: absent.",
 	complete: true,
@@ -10,7 +10,7 @@ var topicUnwanted = &topic{
 
 // Unwanted announces the deletion of an object with the reconcile policy absent.
 func Unwanted(id object.ID, prefix string) []Notice {
-	return withPrefix(prefix, noticeOf(topicUnwanted, " "+id.String()))
+	return withPrefix(prefix, noticeOf(topicMustBeAbsent, " "+id.String()))
 }
 
 // UnwantedStays says that an object with the reconcile policy absent outlives this apply.

@@ -32,8 +32,8 @@ var (
 	}
 )
 
-// Unwritten lists the fields in which an object that stays as it is differs from its
-// manifest. State does not show the object yet.
+// Unwritten lists the fields in which a live object differs from its manifest, although its reconcile policy forbids an
+// update. It is for an object that the state does not show. For the others, see [UnwrittenInState].
 func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []Notice {
 	// The live object lacks the policy annotations of the manifest, which is no difference.
 	live := change.Live.DeepCopy()
@@ -48,6 +48,7 @@ func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []
 func unwrittenFieldsIn(c component.Component, planned preview.Planned, want *component.Want) []string {
 	// If an object differs in each rendering, and it is not known where, any difference may be random.
 	whollyNondeterministic := want.Nondeterministic != "" && len(want.NondeterministicFields) == 0
+	// Objects has the object as it stays in the cluster, and CreateOnceManifests its current manifest.
 	if planned.CreateOnceManifests[want.Key] == planned.Objects[want.Key] || whollyNondeterministic {
 		return nil
 	}

@@ -19,7 +19,7 @@ var topicWriteOnly = &topic{
 // write-only values can differ between plan and apply. But a field such as a URL also depends on other inputs.
 func WriteOnly(p preview.Preview) []Notice {
 	if p.Baseline.Prior == nil {
-		return nil
+		return nil // A create has no applied values to compare with.
 	}
 
 	var lines []string
@@ -31,6 +31,7 @@ func WriteOnly(p preview.Preview) []Notice {
 		changed := slices.DeleteFunc(slices.Sorted(maps.Keys(planned)), func(pointer string) bool {
 			return !want.Secrets.IsWriteOnly(pointer) || !planned[pointer].ChangedUnseen(applied[pointer])
 		})
+		// An object that is known only at apply is planned as a change anyway.
 		if len(changed) > 0 && !p.Planned.UnknownContent[want.Key] {
 			lines = append(lines, fmt.Sprintf(" %s   %s", want.ID, display.FieldNames(changed)))
 		}

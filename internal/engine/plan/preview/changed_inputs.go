@@ -15,6 +15,7 @@ import (
 func ChangedInputs(c component.Component, in *inputs.Set, rec *record.Record) []string {
 	before := inputTexts(rec.Inputs)
 	after := inputTexts(c.Inputs)
+
 	// The record has only keyed hashes of these inputs.
 	changed := map[string]bool{
 		"sensitive_values or set_sensitive": rec.Sensitive != c.SensitiveHash(rec.Key),

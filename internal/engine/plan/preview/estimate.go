@@ -43,7 +43,7 @@ func (e Estimate) Lines() (lines []string, complete bool) {
 		return namesOnly(c), complete
 	}
 	if len(c.Keys()) == 0 {
-		return nil, complete
+		return nil, complete // No object changes.
 	}
 
 	// The waves are only printed if no unknown value has a say in them.
@@ -101,6 +101,7 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 		return !slices.Contains(otherHooks, hook)
 	})
 
+	// These are the objects with fields that derive from unknown values.
 	for key := range m.pointers {
 		// Schemas are compared from the manifest itself, which still has the placeholder.
 		delete(c.Schemas, key)

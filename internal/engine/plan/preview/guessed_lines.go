@@ -39,7 +39,7 @@ func (p Preview) privacy() display.PrivacyOf {
 func (p Preview) editedObjects() func(key string) bool {
 	prior := p.Baseline.Prior
 	if prior == nil {
-		return func(string) bool { return false }
+		return func(string) bool { return false } // A create has no prior objects.
 	}
 
 	allEdited := !component.IsGood(prior.Status)
@@ -72,7 +72,7 @@ func (p Preview) knowsFormerSecrets() bool {
 // knowsFormerData reports whether each value of a Secret either stays, or is recognised by its hash.
 func (p Preview) knowsFormerData(key string) bool {
 	if p.Planned.UnknownContent[key] {
-		return false
+		return false // Only the apply can tell which values stay.
 	}
 
 	prior := p.Baseline.Prior

@@ -16,6 +16,7 @@ func (p Preview) RenamedKeys() map[string]object.ID {
 	}
 
 	renamed := map[string]object.ID{}
+	// This maps each ID that a rendered object can have in the cluster to the ID in its manifest.
 	manifestIDs := p.Desired.Placements(p.Component.ObjectNamespace())
 	for _, item := range p.Baseline.Prior.Private.Inventory {
 		id, err := object.ParseID(item.ID)

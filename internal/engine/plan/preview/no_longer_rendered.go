@@ -24,6 +24,7 @@ func (p Planned) WithNoLongerRendered(base record.Baseline) Planned {
 		_, rendered := p.Objects[item.Key]
 		digest, known := base.Prior.Private.ManifestDigests[item.Key]
 		needsNoPrune := item.Purged() || isUnprunedHook(item, base.Prior.Private)
+
 		// Only an object of the recorded revision can stay in it: the state must have its digest and its JSON.
 		stateJSON := base.Prior.Objects[item.Key]
 		inRecordedRevision := known && stateJSON != ""

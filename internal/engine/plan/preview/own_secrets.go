@@ -94,7 +94,7 @@ func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
 	prior := p.Baseline.Prior
 	dataKeys := p.formerDataKeys()
 	if len(dataKeys) == 0 {
-		return nil, nil
+		return nil, nil // There is no hash by which a former secret could be recognised.
 	}
 
 	// A hash cannot be searched for. So this collects each text that may be a secret, from both sides of the objects

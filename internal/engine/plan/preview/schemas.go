@@ -18,6 +18,8 @@ func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
 		before := prior.Objects[key]
 		after := p.Planned.Objects[key]
 		packed := prior.Private.Schemas[key]
+
+		// Private state only has the schemas of CRDs.
 		isChangedCRD := packed != nil && before != after
 		mayPrint := len(want.Secrets) == 0 && !p.Planned.UnknownContent[key]
 		if !isChangedCRD || !mayPrint {

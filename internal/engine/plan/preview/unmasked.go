@@ -54,6 +54,7 @@ func unmaskedWorkloads(wants []*component.Want, c overview.Change) map[string]ov
 // stableRolloutSecrets returns the pointers to the masks in [rolloutFields]. It leaves out those with ignored values, and
 // with write-only or generated ones, which can differ when Terraform plans again.
 func stableRolloutSecrets(want *component.Want) []string {
+	// Only the component's own lasting workloads count, and no Jobs, hooks or patched objects.
 	if len(want.Secrets) == 0 || !want.IsApplication() {
 		return nil
 	}

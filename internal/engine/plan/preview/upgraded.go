@@ -16,6 +16,8 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 	if p.Baseline.IsCreate() || p.Baseline.LacksRecord() {
 		return nil
 	}
+
+	// MigratedFrom is the format of the record at the last apply, if that was an older one.
 	appliedByEarlierVersion := p.Baseline.Record.MigratedFrom != 0
 	if !appliedByEarlierVersion || p.Component.Stopped {
 		return nil

@@ -107,7 +107,7 @@ func linesBetween(items []*item) []line {
 			}
 		}
 		if len(needed)+len(from.selector) == 0 {
-			continue
+			continue // The object refers to nothing, so the search below can be saved.
 		}
 
 		for _, to := range items {

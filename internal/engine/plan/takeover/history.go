@@ -108,8 +108,8 @@ func (h *helmHistory) wants() []*component.Want {
 	return wants
 }
 
-// crds says for each key whether the newest revision with that object has it in the folder crds/.
-func (h *helmHistory) crds() map[string]bool {
+// keysInCRDFolder says for each key whether the newest revision with that object has it in the folder crds/.
+func (h *helmHistory) keysInCRDFolder() map[string]bool {
 	inFolder := map[string]bool{}
 	// The oldest revision comes first, so that newer ones overwrite its answer.
 	for _, want := range slices.Backward(h.wants()) {

@@ -85,8 +85,10 @@ func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]helmObj
 			at, known := positions[want.ID]
 			switch {
 			case superseded && (known || want.Hook == nil):
+				// Of such a revision, only the hooks count that no newer one has.
 				continue
 			case !known:
+				// This is the newest manifest of the object.
 				at = len(objects)
 				positions[want.ID] = at
 				objects = append(objects, nil)

@@ -64,7 +64,7 @@ func RecordOfRelease(
 		ReleaseSecrets:   history.noteSecrets(s),
 		ReleaseByHelm4:   found.ByHelm4,
 		ReleaseInstalled: true,
-		ReleaseCRDs:      history.crds(),
+		ReleaseCRDs:      history.keysInCRDFolder(),
 	}
 	// The objects are in another namespace than the component's record.
 	if found.Namespace != id.Namespace {
@@ -79,6 +79,7 @@ func RecordOfRelease(
 
 	for _, hook := range newest.rendered.Hooks {
 		rec.ManifestDigests[hook.InventoryKey()] = newest.planned.ManifestDigests[hook.InventoryKey()]
+		// The record keeps only the delete hooks. The others in this list have the kind and name of another object.
 		if !hook.IsHookWithSharedID() {
 			rec.Hooks = append(rec.Hooks, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
 		}
@@ -106,7 +107,9 @@ func addHelmObject(rec *record.Record, m *helmManifest) {
 	item.ElidedHashes = drift.ElidedHashesOfManifest(rec.Key, item, m.Object)
 
 	if m.Hook != nil && !rec.Installed {
-		item.Digest = "" // The hook has failed, and runs again.
+		// The release was never deployed, so this hook is in the inventory because it has failed. Without a digest, it
+		// runs again.
+		item.Digest = ""
 	} else {
 		rec.ManifestDigests[m.Key] = m.planned.ManifestDigests[m.Key]
 	}
@@ -133,19 +136,20 @@ func AddRelease(s *session.Access, rec *record.Record, found *release.History) e
 	}
 
 	rec.ReleaseSecrets = history.noteSecrets(s)
-	rec.ReleaseCRDs = history.crds()
+	rec.ReleaseCRDs = history.keysInCRDFolder()
 	rec.ReleaseInstalled = !found.Uninstalled()
 	return nil
 }
 
 // itemOfRelease returns the inventory entry of an object that Helm has applied. Hooks count as
 // completed, so that their absence does not make them run again.
-func itemOfRelease(want *component.Want, stamps record.Stamper, stateJSON string) record.Item {
+func itemOfRelease(want *component.Want, stamper record.Stamper, stateJSON string) record.Item {
 	item := record.ItemOf(want)
 	item.Planned = stateJSON
 	item.Phase = record.ItemReady
-	item.Digest = stamps.Stamp(want)
+	item.Digest = stamper.Stamp(want)
 
+	// The rendering gives hooks these two policies: the first to those that only run at an installation.
 	switch want.Policies.Reconcile {
 	case component.ReconcileOnce:
 		item.Digest = record.CreateOnceDigest
@@ -171,33 +175,33 @@ func inputsOfRelease(found *release.Release, wants []*component.Want) map[string
 		}
 	}
 
-	values, anyLeft := withoutTexts(found.Values, secrets.String())
+	values, anyLeft := withoutValuesFoundIn(found.Values, secrets.String())
 	if anyLeft && found.Values != nil {
 		inputs["values"] = values
 	}
 	return inputs
 }
 
-// withoutTexts removes from a value what occurs in a text, and reports whether anything is left. It
+// withoutValuesFoundIn removes from a value what occurs in a text, and reports whether anything is left. It
 // keeps or removes lists as a whole, because their items are identified by position.
-func withoutTexts(value any, text string) (rest any, some bool) {
+func withoutValuesFoundIn(value any, text string) (rest any, some bool) {
 	switch v := value.(type) {
 	case map[string]any:
 		remaining := map[string]any{}
 		for key, item := range v {
-			if item, some := withoutTexts(item, text); some {
+			if item, some := withoutValuesFoundIn(item, text); some {
 				remaining[key] = item
 			}
 		}
 		// A map that was empty from the start is a value of its own, such as "resources: {}".
 		return remaining, len(remaining) > 0 || len(v) == 0
 	case []any:
-		return v, !slices.ContainsFunc(v, func(item any) bool { return holdsText(item, text) })
+		return v, !slices.ContainsFunc(v, func(item any) bool { return occursIn(item, text) })
 	}
-	return value, !holdsText(value, text)
+	return value, !occursIn(value, text)
 }
 
-// holdsText reports whether any part of a value occurs in a text.
-func holdsText(value any, text string) bool {
+// occursIn reports whether any part of a value occurs in a text.
+func occursIn(value any, text string) bool {
 	return redact.New(value).Redact(text) != text
 }

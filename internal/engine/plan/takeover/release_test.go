@@ -20,7 +20,7 @@ func TestValuesWithoutSecrets(t *testing.T) {
 		"nothing else":             {map[string]any{"password": "hunter2"}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, some := withoutTexts(test.values, secrets)
+			got, some := withoutValuesFoundIn(test.values, secrets)
 			if !some {
 				got = nil
 			}

@@ -134,7 +134,8 @@ func (c *ConfigHash) hashOf(entries map[string]string) string {
 	}
 	for _, name := range c.Exports {
 		variable := "${" + name + "}"
-		if slices.ContainsFunc(slices.Collect(maps.Values(entries)), func(text string) bool { return strings.Contains(text, variable) }) {
+		hasVariable := func(text string) bool { return strings.Contains(text, variable) }
+		if slices.ContainsFunc(slices.Collect(maps.Values(entries)), hasVariable) {
 			exports += " " + variable
 		}
 	}

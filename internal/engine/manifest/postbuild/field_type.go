@@ -76,13 +76,15 @@ func structField(in reflect.Type, key string) fieldType {
 		if goType.Kind() == reflect.Pointer {
 			goType = goType.Elem()
 		}
-		if name == "" && field.Anonymous && goType.Kind() == reflect.Struct {
+		isInlined := name == "" && field.Anonymous && goType.Kind() == reflect.Struct
+		if isInlined {
 			if found := structField(goType, key); found.goType != nil {
 				return found
 			}
 		} else if cmp.Or(name, field.Name) == key {
 			// The API marks names and the values of environment variables as optional, but nobody unsets them with a variable.
-			return fieldType{goType: goType, optional: strings.Contains(flags, "omitempty") && key != "name" && key != "value"}
+			optional := strings.Contains(flags, "omitempty") && key != "name" && key != "value"
+			return fieldType{goType: goType, optional: optional}
 		}
 	}
 	return fieldType{}
@@ -96,6 +98,7 @@ func (f fieldType) isBool() bool { return f.kind() == reflect.Bool }
 
 // takesNumber reports whether the field is a number, a quantity, or a port.
 func (f fieldType) takesNumber() bool {
-	return f.kind() >= reflect.Int && f.kind() <= reflect.Float64 ||
+	isNumber := f.kind() >= reflect.Int && f.kind() <= reflect.Float64
+	return isNumber ||
 		f.goType == reflect.TypeFor[resource.Quantity]() || f.goType == reflect.TypeFor[intstr.IntOrString]()
 }

@@ -35,11 +35,19 @@ type position struct {
 }
 
 func (p position) entry(key string) position {
-	return position{p.field.entry(key), append(slices.Clip(p.path), &key), append(slices.Clip(p.tokens), key)}
+	return position{
+		field:  p.field.entry(key),
+		path:   append(slices.Clip(p.path), &key),
+		tokens: append(slices.Clip(p.tokens), key),
+	}
 }
 
 func (p position) item(index int) position {
-	return position{p.field.item(), append(slices.Clip(p.path), nil), append(slices.Clip(p.tokens), strconv.Itoa(index))}
+	return position{
+		field:  p.field.item(),
+		path:   append(slices.Clip(p.path), nil),
+		tokens: append(slices.Clip(p.tokens), strconv.Itoa(index)),
+	}
 }
 
 func (p position) isItem() bool { return len(p.path) > 0 && p.path[len(p.path)-1] == nil }
@@ -60,7 +68,8 @@ func (r replacement) value() any {
 	switch node := r.node(); {
 	case node == nil:
 	case isPlain(node):
-		if value, typed := field.scalar(node.Value); typed && (r.keepsValues(node.Value) || field.takesNumber() || field.isBool()) {
+		value, typed := field.scalar(node.Value)
+		if typed && (r.keepsValues(node.Value) || field.takesNumber() || field.isBool()) {
 			return value
 		}
 	case node.Kind == yaml.ScalarNode:
@@ -75,7 +84,8 @@ func (r replacement) value() any {
 
 // node returns the result as YAML; nil if it cannot be read so.
 func (r replacement) node() *yaml.Node {
-	return parseField(r.after, r.at.isItem() && oneVariable.MatchString(r.before))
+	asItem := r.at.isItem() && oneVariable.MatchString(r.before)
+	return parseField(r.after, asItem)
 }
 
 const (
@@ -111,7 +121,8 @@ func (r replacement) text() string {
 			parsed = entries[*key]
 		}
 	}
-	if text, ok := parsed.(string); ok && withoutSpace.Replace(text) == withoutSpace.Replace(r.after) && r.keepsValues(text) {
+	text, ok := parsed.(string)
+	if ok && withoutSpace.Replace(text) == withoutSpace.Replace(r.after) && r.keepsValues(text) {
 		return text
 	}
 	return r.after
@@ -141,7 +152,8 @@ func isPrintedPlain(text string) bool {
 // betweenQuoteVariables returns the string that ${q}${NAME}${q} stands for.
 func (r replacement) betweenQuoteVariables() (string, bool) {
 	quote, _ := replace(firstVariable.FindString(r.before), r.values)
-	if quote != `"` && quote != `'` || len(r.after) < 2 || !strings.HasSuffix(r.after, quote) {
+	isQuote := quote == `"` || quote == `'`
+	if !isQuote || len(r.after) < 2 || !strings.HasSuffix(r.after, quote) {
 		return "", false
 	}
 	inner := r.after[1 : len(r.after)-1]
@@ -228,7 +240,9 @@ func (f fieldType) decode(node *yaml.Node) (value any, ok bool) {
 	if !isPlain(node) {
 		return node.Value, true
 	}
-	if value, typed := object.ResolveScalar(node.Value); typed && (!f.isString() || value == nil && (f.optional || node.Value == "")) {
+	value, typed := object.ResolveScalar(node.Value)
+	unsetsField := value == nil && (f.optional || node.Value == "")
+	if typed && (!f.isString() || unsetsField) {
 		return value, true
 	}
 	return node.Value, true

@@ -43,12 +43,14 @@ func (f filled) withParts(node *yaml.Node) []filled {
 	case nil:
 	case []any:
 		for i, inner := range node.Content {
-			parts = append(parts, filled{at: f.at.item(i), value: value[i], names: f.names}.withParts(inner)...)
+			part := filled{at: f.at.item(i), value: value[i], names: f.names}
+			parts = append(parts, part.withParts(inner)...)
 		}
 	case map[string]any:
 		for pair := range slices.Chunk(node.Content, 2) {
 			key := pair[0].Value
-			parts = append(parts, filled{at: f.at.entry(key), value: value[key], names: f.names}.withParts(pair[1])...)
+			part := filled{at: f.at.entry(key), value: value[key], names: f.names}
+			parts = append(parts, part.withParts(pair[1])...)
 		}
 	default:
 		if typed, ok := object.ResolveScalar(node.Value); ok && typed != nil && isPlain(node) {

@@ -41,7 +41,10 @@ func withImages(items []*item, specs []Image) []error {
 	}
 	for _, item := range items {
 		// A CRD only describes containers.
-		if item.failed || item.gone || item.Object.GetKind() == "CustomResourceDefinition" || !setter.changes(item.Object.Object) {
+		if item.failed || item.gone || item.Object.GetKind() == "CustomResourceDefinition" {
+			continue
+		}
+		if !setter.changes(item.Object.Object) {
 			continue
 		}
 		item.Object = item.Object.DeepCopy()

@@ -77,7 +77,8 @@ func withEmptyAnnotations(content map[string]any) map[string]any {
 	copied := maps.Clone(content)
 	metadata := map[string]any{}
 	maps.Copy(metadata, jsonvalue.MapIn(content, "metadata"))
-	copied["metadata"], metadata["annotations"] = metadata, map[string]any{}
+	copied["metadata"] = metadata
+	metadata["annotations"] = map[string]any{}
 	return copied
 }
 
@@ -102,7 +103,9 @@ func checkOperation(operation any) error {
 		if !ok {
 			return fmt.Errorf("%s is missing", name)
 		}
-		if path, isText := value.(string); name != "value" && (!isText || path == "" || path[0] != '/') {
+		path, isText := value.(string)
+		isPointer := isText && path != "" && path[0] == '/'
+		if name != "value" && !isPointer {
 			return fmt.Errorf("%s must be a string that begins with \"/\", such as /spec/replicas", name)
 		}
 	}
@@ -116,7 +119,8 @@ func checkOperation(operation any) error {
 func applyOperations(patch jsonpatch.Patch, content map[string]any) (out map[string]any, err error) {
 	defer func() {
 		if recover() != nil {
-			out, err = nil, errors.New("the operations cannot be applied")
+			out = nil
+			err = errors.New("the operations cannot be applied")
 		}
 	}()
 	before, err := object.EncodeCanonical(content)

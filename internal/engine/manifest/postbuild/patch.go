@@ -71,7 +71,8 @@ func readPatch(field string, patch Patch) ([]step, error) {
 	var target *selector
 	if patch.Target != nil {
 		var err error
-		if target, err = newSelector(*patch.Target); err != nil {
+		target, err = newSelector(*patch.Target)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -41,8 +41,10 @@ func lostRepetitions(path string, before, after any) (lost []string) {
 		for i, item := range was {
 			key := mergeKey(item)
 			at := fmt.Sprintf("%s[%d]", path, i)
-			switch kept := has[key]; {
-			case key == "", len(kept) == 0, slices.ContainsFunc(kept, func(other any) bool { return reflect.DeepEqual(item, other) }):
+			kept := has[key]
+			equalsItem := func(other any) bool { return reflect.DeepEqual(item, other) }
+			switch {
+			case key == "", len(kept) == 0, slices.ContainsFunc(kept, equalsItem):
 			case len(kept) < len(had[key]):
 				lost = append(lost, at+nameRemark(item))
 			default:

@@ -37,15 +37,18 @@ func checkShellForms(content map[string]any, values map[string]string, opts Opti
 	var undefined []string
 	escape := ""
 	for _, found := range firstUses(content, in) {
-		form, place := found.use, fmt.Sprintf("%s (in %s)", found.use.name, found.field)
-		switch _, defined := values[form.name]; {
+		form := found.use
+		place := fmt.Sprintf("%s (in %s)", found.use.name, found.field)
+		_, defined := values[form.name]
+		switch {
 		case form.operator == alternative:
 			notes = append(notes, fmt.Sprintf(`%s has the operator ":+", which works like ":-", as in Flux. `+
 				"Put the whole text into a variable instead. %s.", place, form.escape()))
 		case defined:
 			notes = append(notes, fmt.Sprintf(`%s is empty, so the text after ":?" is deployed as its value. Give it a value. %s.`, place, form.escape()))
 		default:
-			undefined, escape = append(undefined, place), form.escape()
+			undefined = append(undefined, place)
+			escape = form.escape()
 		}
 	}
 	if len(undefined) > 0 {
@@ -63,7 +66,7 @@ func shellFormsIn(node parse.Node, values map[string]string) (forms []shellForm)
 		inner = node.Nodes
 	case *parse.FuncNode:
 		empty := values[node.Param] == ""
-		if node.Name == alternative || node.Name == requires && empty {
+		if node.Name == alternative || (node.Name == requires && empty) {
 			forms = append(forms, shellForm{node.Param, node.Name})
 		}
 		if empty || !hasDefault(node.Name) {
@@ -78,11 +81,12 @@ func shellFormsIn(node parse.Node, values map[string]string) (forms []shellForm)
 
 // unreplacedNotes names the variables that stay in an object, because there is not a single value.
 func unreplacedNotes(content map[string]any, exports []string) []string {
-	var places []string
-	for _, found := range firstUses(content, func(text string) []string {
+	variablesIn := func(text string) []string {
 		used, _ := usesOf(text) // A malformed text has no variable to name.
 		return slices.Sorted(maps.Keys(used))
-	}) {
+	}
+	var places []string
+	for _, found := range firstUses(content, variablesIn) {
 		if !slices.Contains(exports, found.use) {
 			places = append(places, fmt.Sprintf("%s (in %s)", found.use, found.field))
 		}
@@ -114,7 +118,8 @@ func firstUses[T comparable](content map[string]any, in func(text string) []T) (
 		}
 		for _, use := range fresh {
 			if !seen[use] {
-				all, seen[use] = append(all, firstUse[T]{use, field}), true
+				all = append(all, firstUse[T]{use, field})
+				seen[use] = true
 			}
 		}
 	}

@@ -39,8 +39,9 @@ func substituted(ctx context.Context, manifests []object.Manifest, spec Spec, op
 		}
 		found := []*item{{Manifest: manifest}}
 		var err error
+		hasNoVariables := len(spec.Variables) == 0 && !spec.ExpectsVariables
 		switch {
-		case len(spec.Variables) == 0 && !spec.ExpectsVariables, keepsVariables(manifest, opts), !mentions(manifest.Object.Object, "$"):
+		case hasNoVariables, keepsVariables(manifest, opts), !mentions(manifest.Object.Object, "$"):
 		case len(spec.Variables) == 0:
 			found[0].Notes = unreplacedNotes(manifest.Object.Object, spec.Exports)
 		default:
@@ -117,7 +118,8 @@ func mentions(value any, text string) bool {
 func substitute(manifest object.Manifest, values map[string]string, opts Options) ([]*item, error) {
 	content := manifest.Object.Object
 	used := uses{}
-	if !used.addFields(content) {
+	wellFormed := used.addFields(content)
+	if !wellFormed {
 		return nil, malformed(content, opts)
 	}
 	if undefined := used.undefined(values); len(undefined) > 0 {
@@ -191,7 +193,8 @@ func (s *substitution) entries(entries map[string]any, at position) map[string]a
 		} else if other, twice := written[name]; twice && !reflect.DeepEqual(value, replaced[name]) {
 			s.err = cmp.Or(s.err, fmt.Errorf("the keys %q and %q are the same. Change a variable, or remove one of the keys", other, key))
 		}
-		replaced[name], written[name] = value, key
+		replaced[name] = value
+		written[name] = key
 	}
 	return replaced
 }

@@ -117,7 +117,11 @@ func usesName(text, name string) bool {
 // the field.
 func malformed(content map[string]any, opts Options) error {
 	where := "the object"
-	if field := fieldWith(content, func(text string) bool { _, err := usesOf(text); return err != nil }); field != "" {
+	isMalformed := func(text string) bool {
+		_, err := usesOf(text)
+		return err != nil
+	}
+	if field := fieldWith(content, isMalformed); field != "" {
 		where = field
 	}
 	return fmt.Errorf("%s contains \"${\" without a valid variable. Write ${NAME}, or $${ for the text itself. To keep all variables of the object, annotate it with %s/%s: \"true\"",

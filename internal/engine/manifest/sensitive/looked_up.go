@@ -130,8 +130,15 @@ func (l *lookedUp) addOwn(in spec.Input, out *spec.Output) {
 		if id.GroupKind() != secretKind.GroupKind() {
 			continue
 		}
-		q := lookup.Query{APIVersion: secretKind.Version, Kind: id.Kind, Namespace: cmp.Or(id.Namespace, in.Release.Namespace), Name: id.Name}
-		if known, asked := l.answers[q]; asked && known.err == nil && known.content == nil {
+		q := lookup.Query{
+			APIVersion: secretKind.Version,
+			Kind:       id.Kind,
+			Namespace:  cmp.Or(id.Namespace, in.Release.Namespace),
+			Name:       id.Name,
+		}
+		known, asked := l.answers[q]
+		wasNotFound := asked && known.err == nil && known.content == nil
+		if wasNotFound {
 			l.answers[q] = answer{content: manifest.Object.Object, own: true}
 		}
 	}

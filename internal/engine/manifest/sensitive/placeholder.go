@@ -78,7 +78,9 @@ func placeholderDocument(text string) string {
 	}
 	trimmed := strings.TrimSpace(text)
 	isJSON := strings.HasPrefix(trimmed, "{") || strings.HasPrefix(trimmed, "[")
-	if !isJSON && !strings.HasPrefix(text, "- ") && !strings.Contains(text, ": ") && !strings.Contains(text, ":\n") {
+	mayBeDocument := isJSON ||
+		strings.HasPrefix(text, "- ") || strings.Contains(text, ": ") || strings.Contains(text, ":\n")
+	if !mayBeDocument {
 		return placeholderText(text)
 	}
 	value, err := object.DecodeValue([]byte(text))
@@ -138,7 +140,8 @@ func placeholderText(text string) string {
 	written := 0
 	for _, at := range signs.FindAllStringIndex(text, -1) {
 		found := text[at[0]:at[1]]
-		if meaningful || found != text && joint.MatchString(found) {
+		isSeparator := found != text && joint.MatchString(found)
+		if meaningful || isSeparator {
 			out.WriteString(strings.Map(otherCharacter, text[written:at[0]]) + found)
 			written = at[1]
 		}
@@ -159,7 +162,7 @@ func otherCharacter(r rune) rune {
 		return r - 1
 	case r == 'z' || r == 'Z':
 		return r - 1
-	case r >= 'a' && r < 'z' || r >= 'A' && r < 'Z':
+	case (r >= 'a' && r < 'z') || (r >= 'A' && r < 'Z'):
 		return r + 1
 	case r == utf8.RuneError:
 		return '?'

@@ -104,7 +104,8 @@ func common(message, other string) string {
 	words := token.FindAllString(message, -1)
 	others := token.FindAllString(other, -1)
 	first, last := sameEnds(words, others)
-	if 2*(first+last) < len(words) && !sameForm(message, other) {
+	mostlyDiffers := 2*(first+last) < len(words)
+	if mostlyDiffers && !sameForm(message, other) {
 		return message
 	}
 	hidden := slices.Clone(words)

@@ -88,7 +88,8 @@ func encryptedAlone(documents [][]byte) (bool, error) {
 // holdsSomething reports whether a document contains more than comments.
 func holdsSomething(document []byte) bool {
 	var root yaml.Node
-	return yaml.NewDecoder(bytes.NewReader(document)).Decode(&root) == nil && len(root.Content) > 0 && root.Content[0].ShortTag() != "!!null"
+	err := yaml.NewDecoder(bytes.NewReader(document)).Decode(&root)
+	return err == nil && len(root.Content) > 0 && root.Content[0].ShortTag() != "!!null"
 }
 
 // withoutAliases returns an error if a text contains aliases. SOPS writes none, and its library

@@ -57,7 +57,9 @@ func (f *format) decryptOne(text []byte, keys *client) (clear []byte, values []s
 	defer func() {
 		if recover() != nil {
 			// The reason may be a value.
-			clear, values, err = nil, nil, errors.New("the file is encrypted with SOPS, but cannot be read. Restore it, or encrypt it again")
+			clear = nil
+			values = nil
+			err = errors.New("the file is encrypted with SOPS, but cannot be read. Restore it, or encrypt it again")
 		}
 	}()
 	if f == yamlFormat {
@@ -97,7 +99,8 @@ func decryptTree(tree *sops.Tree, dataKey []byte) ([]string, error) {
 	if err != nil {
 		return nil, cipher.explain()
 	}
-	written, err := aes.NewCipher().Decrypt(tree.Metadata.MessageAuthenticationCode, dataKey, tree.Metadata.LastModified.Format(time.RFC3339))
+	lastModified := tree.Metadata.LastModified.Format(time.RFC3339)
+	written, err := aes.NewCipher().Decrypt(tree.Metadata.MessageAuthenticationCode, dataKey, lastModified)
 	if err != nil || written != mac {
 		return nil, errors.New("its checksum (MAC) does not match its content, because the file was changed without SOPS, by hand or by a merge. Restore it, or encrypt it again")
 	}

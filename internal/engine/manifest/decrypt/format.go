@@ -26,11 +26,31 @@ type format struct {
 }
 
 var (
-	yamlFormat   = &format{"YAML", func(c *config.StoresConfig) sops.Store { return storesyaml.NewStore(&c.YAML) }, encryptedYAML}
-	jsonFormat   = &format{"JSON", func(c *config.StoresConfig) sops.Store { return storesjson.NewStore(&c.JSON) }, encryptedJSON}
-	dotenvFormat = &format{"dotenv", func(c *config.StoresConfig) sops.Store { return storesdotenv.NewStore(&c.Dotenv) }, matches(dotenvMark)}
-	iniFormat    = &format{"INI", func(c *config.StoresConfig) sops.Store { return storesini.NewStore(&c.INI) }, encryptedINI}
-	binaryFormat = &format{"binary", func(c *config.StoresConfig) sops.Store { return storesjson.NewBinaryStore(&c.JSONBinary) }, encryptedJSON}
+	yamlFormat = &format{
+		name:      "YAML",
+		store:     func(c *config.StoresConfig) sops.Store { return storesyaml.NewStore(&c.YAML) },
+		encrypted: encryptedYAML,
+	}
+	jsonFormat = &format{
+		name:      "JSON",
+		store:     func(c *config.StoresConfig) sops.Store { return storesjson.NewStore(&c.JSON) },
+		encrypted: encryptedJSON,
+	}
+	dotenvFormat = &format{
+		name:      "dotenv",
+		store:     func(c *config.StoresConfig) sops.Store { return storesdotenv.NewStore(&c.Dotenv) },
+		encrypted: matches(dotenvMark),
+	}
+	iniFormat = &format{
+		name:      "INI",
+		store:     func(c *config.StoresConfig) sops.Store { return storesini.NewStore(&c.INI) },
+		encrypted: encryptedINI,
+	}
+	binaryFormat = &format{
+		name:      "binary",
+		store:     func(c *config.StoresConfig) sops.Store { return storesjson.NewBinaryStore(&c.JSONBinary) },
+		encrypted: encryptedJSON,
+	}
 )
 
 // formatOf returns the format that SOPS derives from the name of a file.

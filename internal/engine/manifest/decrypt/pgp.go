@@ -19,7 +19,8 @@ const largestDataKey = 1024
 func pgpKeys(text string) (entities openpgp.EntityList, err error) {
 	defer func() {
 		if recover() != nil {
-			entities, err = nil, errors.New("the value is not an armored PGP key")
+			entities = nil
+			err = errors.New("the value is not an armored PGP key")
 		}
 	}()
 	entities, err = openpgp.ReadArmoredKeyRing(strings.NewReader(text))
@@ -40,11 +41,13 @@ func usable(entity *openpgp.Entity) error {
 	private := false
 	locked := false
 	if key := entity.PrivateKey; key != nil {
-		private, locked = true, key.Encrypted && !key.Dummy()
+		private = true
+		locked = key.Encrypted && !key.Dummy()
 	}
 	for _, subkey := range entity.Subkeys {
 		if key := subkey.PrivateKey; key != nil {
-			private, locked = true, locked || key.Encrypted && !key.Dummy()
+			private = true
+			locked = locked || (key.Encrypted && !key.Dummy())
 		}
 	}
 	switch {

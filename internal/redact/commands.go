@@ -56,7 +56,8 @@ func commandWithSecret(text string, value span) (_ span, ok bool) {
 	joined := continuation.Replace(command)
 	for _, form := range secretArguments {
 		for _, match := range form.FindAllStringSubmatch(joined, -1) {
-			if words.MatchString(filledIn.ReplaceAllString(match[1], "$1")) {
+			literal := filledIn.ReplaceAllString(match[1], "$1")
+			if words.MatchString(literal) {
 				return span{value.start, max(value.end, value.start+len(command))}, true
 			}
 		}
@@ -86,7 +87,8 @@ func leadingCommand(text string) string {
 			case ')':
 				depth--
 			}
-			if end += token[1]; depth == 0 {
+			end += token[1]
+			if depth == 0 {
 				return text[:end]
 			}
 		}

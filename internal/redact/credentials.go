@@ -37,7 +37,8 @@ func credentials(key string, value any) []string {
 	case map[string]any:
 		for inner, item := range v {
 			// The key "value" says nothing itself. The name beside it does, or else the key above.
-			if name, _ := v["name"].(string); inner == "value" && IsCredential(name) {
+			name, _ := v["name"].(string)
+			if inner == "value" && IsCredential(name) {
 				inner = name
 			} else if inner == "value" {
 				inner = key

@@ -196,7 +196,9 @@ func (f form) in(text string, at, limit int) (start, end int) {
 	}
 	start = at
 	end = at + same
-	if f.word && (start > 0 && isAlphanumeric(text[start-1]) || end < len(text) && isAlphanumeric(text[end])) {
+	followsLetter := start > 0 && isAlphanumeric(text[start-1])
+	precedesLetter := end < len(text) && isAlphanumeric(text[end])
+	if f.word && (followsLetter || precedesLetter) {
 		return 0, 0
 	}
 	for f.run && start > limit && isBase64(text[start-1]) {
@@ -221,7 +223,7 @@ func commonPrefix(a, b string) int {
 func isBase64(c byte) bool { return isAlphanumeric(c) || strings.IndexByte("+/-_=", c) >= 0 }
 
 func isAlphanumeric(c byte) bool {
-	return c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
+	return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
 }
 
 // isCommon reports whether a text is a word that occurs in most configurations or messages of API

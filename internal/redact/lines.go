@@ -37,7 +37,7 @@ func (r *Redactor) findsOnlyWholeGuesses(text string) bool {
 	defer r.mu.Unlock()
 	r.prepare()
 	for at := 0; at+shortest <= len(text); at++ {
-		for _, f := range r.forms[[shortest]byte([]byte(text[at:at+shortest]))] {
+		for _, f := range r.formsAt(text, at) {
 			if _, end := f.in(text, at, at); end == 0 || r.isExempt(f) {
 				continue
 			}

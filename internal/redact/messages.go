@@ -47,7 +47,9 @@ type KeyLines struct{ withinKey bool }
 func (k *KeyLines) Mask(line string) string {
 	const fullLine = 64
 	if at := keyLine.FindStringSubmatchIndex(line); at != nil {
-		if data := line[at[2]:at[3]]; k.withinKey && !isWords(data) || len(data) >= fullLine && isScrambled(data) {
+		data := line[at[2]:at[3]]
+		continuesKey := k.withinKey && !isWords(data)
+		if continuesKey || (len(data) >= fullLine && isScrambled(data)) {
 			k.withinKey = true
 			return line[:at[2]] + Redacted + line[at[3]:]
 		}

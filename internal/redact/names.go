@@ -37,7 +37,8 @@ func isHarmlessPlace(at jsonvalue.Path) bool {
 		return false
 	}
 	key := at[len(at)-1]
-	return !number.MatchString(key) && key != "value" && !isSecretEntry(key) && !slices.ContainsFunc(at, IsCredential)
+	isTellingKey := !number.MatchString(key) && key != "value"
+	return isTellingKey && !isSecretEntry(key) && !slices.ContainsFunc(at, IsCredential)
 }
 
 // AllowWordsOf exempts the plain words of [Redactor.AddInputs] that are words in the IDs of some objects, which every

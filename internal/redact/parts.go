@@ -56,7 +56,8 @@ func (p Parts) redactToken(token string) string {
 	}
 	for _, at := range append(words.FindAllStringIndex(token, -1), punctuated.FindAllStringIndex(token, -1)...) {
 		word := token[at[0]:at[1]]
-		if len(word) >= shortest && !isCommon(word) && hasWord(p.fields, word) && !hasWord(p.public, word) {
+		isDistinctive := len(word) >= shortest && !isCommon(word)
+		if isDistinctive && hasWord(p.fields, word) && !hasWord(p.public, word) {
 			start = min(start, at[0])
 			end = max(end, at[1])
 		}
@@ -84,7 +85,10 @@ func hasWord(text, word string) bool {
 			return false
 		}
 		at += next
-		if end := at + len(word); (at == 0 || !isAlphanumeric(text[at-1])) && (end == len(text) || !isAlphanumeric(text[end])) {
+		end := at + len(word)
+		beginsWord := at == 0 || !isAlphanumeric(text[at-1])
+		endsWord := end == len(text) || !isAlphanumeric(text[end])
+		if beginsWord && endsWord {
 			return true
 		}
 	}

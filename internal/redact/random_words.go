@@ -19,7 +19,8 @@ func randomWordSpans(text string) (spans []span) {
 		return nil
 	}
 	for _, at := range longRun.FindAllStringSubmatchIndex(text, -1) {
-		if at[2] >= 0 && slices.ContainsFunc(longWord.FindAllString(text[at[2]:at[3]], -1), looksRandom) {
+		isPublic := at[2] < 0
+		if !isPublic && slices.ContainsFunc(longWord.FindAllString(text[at[2]:at[3]], -1), looksRandom) {
 			spans = append(spans, span{at[2], at[3]})
 		}
 	}

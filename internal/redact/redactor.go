@@ -129,7 +129,9 @@ func (r *Redactor) addText(text string, as certainty, name nameness) {
 	if name == mayBeName {
 		r.names[text] = true
 	}
-	r.known[text], r.guessed[text] = as != asSecret && plainWord.MatchString(text), as == asGuess
+	mayBeChoice := as != asSecret && plainWord.MatchString(text)
+	r.known[text] = mayBeChoice
+	r.guessed[text] = as == asGuess
 	r.fresh = append(r.fresh, text)
 }
 
@@ -195,7 +197,7 @@ func (r *Redactor) match(text string, at, limit int) (start, end int) {
 	if len(r.forms) == 0 || at+shortest > len(text) {
 		return 0, 0
 	}
-	for _, f := range r.forms[[shortest]byte([]byte(text[at:at+shortest]))] {
+	for _, f := range r.formsAt(text, at) {
 		if r.isExempt(f) {
 			continue
 		}
@@ -205,6 +207,11 @@ func (r *Redactor) match(text string, at, limit int) (start, end int) {
 		}
 	}
 	return start, end
+}
+
+// formsAt returns the forms that begin like a text at an offset. The text must have enough bytes left for a key.
+func (r *Redactor) formsAt(text string, at int) []form {
+	return r.forms[[shortest]byte([]byte(text[at:at+shortest]))]
 }
 
 // isExempt reports whether a form is printed although it is known.
@@ -234,7 +241,7 @@ func (r *Redactor) holdsAnywhere(text string) bool {
 	defer r.mu.Unlock()
 	r.prepare()
 	for at := 0; at+shortest <= len(text); at++ {
-		for _, f := range r.forms[[shortest]byte([]byte(text[at:at+shortest]))] {
+		for _, f := range r.formsAt(text, at) {
 			if strings.HasPrefix(text[at:], f.text) {
 				return true
 			}
@@ -263,11 +270,11 @@ func (r *Redactor) HoldsPart(text string) bool {
 
 func (r *Redactor) holds(text string, short bool) bool {
 	for at := 0; len(r.forms) > 0 && at+shortest <= len(text); at++ {
-		for _, f := range r.forms[[shortest]byte([]byte(text[at:at+shortest]))] {
+		for _, f := range r.formsAt(text, at) {
 			if _, end := f.in(text, at, 0); end == 0 {
 				continue
 			}
-			if !f.word || short && f.text == text {
+			if !f.word || (short && f.text == text) {
 				return true
 			}
 		}
@@ -281,7 +288,8 @@ func (r *Redactor) prepare() {
 	for _, text := range r.fresh {
 		for _, f := range formsOf(text) {
 			f.of = text
-			f.word = f.word || r.known[text] && !f.run
+			mayBeChoice := r.known[text]
+			f.word = f.word || (mayBeChoice && !f.run)
 			start := [shortest]byte([]byte(f.text))
 			r.forms[start] = append(r.forms[start], f)
 		}

@@ -76,7 +76,7 @@ func (g *guess) entry(key, value string) {
 		return
 	}
 	isJSON := strings.IndexAny(value, "{[") == 0 && json.Valid([]byte(value))
-	if isJSON || strings.Contains(value, "\n") && structure.MatchString(value) {
+	if isJSON || (strings.Contains(value, "\n") && structure.MatchString(value)) {
 		g.document(value)
 		return
 	}
@@ -95,7 +95,10 @@ func (g *guess) isPublic(key, value string) bool {
 		// The secrets in such a URL are found one by one. Elsewhere, the address itself can be the secret.
 		return g.isService(address.Hostname()) || !strings.Contains(address.Host, ".")
 	}
-	return isCommon(value) || isLoneWord(value) || measure.MatchString(value) || g.isName(value) || isNameKey(key) && !looksRandom(value)
+	if isCommon(value) || isLoneWord(value) || measure.MatchString(value) || g.isName(value) {
+		return true
+	}
+	return isNameKey(key) && !looksRandom(value)
 }
 
 // document finds the secrets in a configuration file of any format.
@@ -104,7 +107,8 @@ func (g *guess) document(text string) {
 	if len(text) >= largeText {
 		return
 	}
-	for decoder := yaml.NewDecoder(strings.NewReader(text)); ; {
+	decoder := yaml.NewDecoder(strings.NewReader(text))
+	for {
 		var content any
 		if decoder.Decode(&content) != nil {
 			return
@@ -141,7 +145,9 @@ func (g *guess) assignments(text string) {
 		if at == nil {
 			return
 		}
-		key, value, next := text[at[2]:at[3]], unquote(text[at[4]:at[5]]), at[5]
+		key := text[at[2]:at[3]]
+		value := unquote(text[at[4]:at[5]])
+		next := at[5]
 		switch {
 		case key == "auth":
 			// Docker stores "user:password" in base64.
@@ -200,10 +206,11 @@ func (g *guess) isName(text string) bool {
 
 // isService reports whether a host is that of a Service or of one of its pods.
 func (g *guess) isService(host string) bool {
-	return inCluster.MatchString(host) || !slices.ContainsFunc(strings.Split(host, "."), func(label string) bool {
+	isUnknown := func(label string) bool {
 		label = ordinal.ReplaceAllString(label, "")
 		return label == "" || !hasWord(g.names, label)
-	})
+	}
+	return inCluster.MatchString(host) || !slices.ContainsFunc(strings.Split(host, "."), isUnknown)
 }
 
 var (
@@ -215,7 +222,7 @@ var (
 
 // isSecretEntry reports whether a key of a Secret suggests a secret. Most do, so it accepts more than [IsCredential].
 func isSecretEntry(key string) bool {
-	return IsCredential(key) || secretEntry.MatchString(snakeCase(key)) && !isNameKey(key)
+	return IsCredential(key) || (secretEntry.MatchString(snakeCase(key)) && !isNameKey(key))
 }
 
 // isSecretSetting reports whether a key inside a document suggests a secret.

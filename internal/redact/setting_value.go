@@ -50,7 +50,8 @@ func valueOfKey(text string, key span) span {
 		}
 	}
 	var form *regexp.Regexp
-	switch between := separator.FindString(text[key.end:]); {
+	between := separator.FindString(text[key.end:])
+	switch {
 	case strings.HasSuffix(before, "${"):
 		form = fallback
 	case tagStart.MatchString(before):
@@ -85,7 +86,8 @@ func contentOfElement(text string, key span, before string) (_ span, ok bool) {
 
 // assignedValue returns the value behind a key and its separator.
 func assignedValue(text string, key span, before, between string) span {
-	from, beginsLine := key.end+len(between), lineStart.MatchString(before)
+	from := key.end + len(between)
+	beginsLine := lineStart.MatchString(before)
 	if endsString(before, text[from:]) {
 		return span{}
 	}
@@ -152,7 +154,8 @@ func yamlValue(text string, from, indent int) span {
 			content = strings.TrimPrefix(content, "value: ")
 		}
 		isMap := !isBlock && mapEntry.MatchString(content)
-		if isMap || len(line)-len(strings.TrimLeft(line, " \t-")) <= indent {
+		lineIndent := len(line) - len(strings.TrimLeft(line, " \t-"))
+		if isMap || lineIndent <= indent {
 			break
 		}
 		if at.end == 0 {

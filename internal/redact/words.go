@@ -36,13 +36,19 @@ const (
 
 // looksRandom reports whether a text is more than words, numbers and the punctuation between them.
 func looksRandom(text string) bool {
-	return innerSymbol.MatchString(text) || decorated.MatchString(text) || slices.ContainsFunc(words.FindAllString(text, -1), func(run string) bool {
-		if number.MatchString(run) {
-			return len(run) > longestNumber
-		}
-		return len(run) >= shortest && !isWords(run) && !technical.MatchString(run) && !measure.MatchString(run) ||
-			len(run) == shortest-1 && isScrambled(run)
-	})
+	return innerSymbol.MatchString(text) || decorated.MatchString(text) ||
+		slices.ContainsFunc(words.FindAllString(text, -1), isRandomRun)
+}
+
+// isRandomRun reports whether a run of letters and digits is neither a word nor an ordinary number.
+func isRandomRun(run string) bool {
+	if number.MatchString(run) {
+		return len(run) > longestNumber
+	}
+	if len(run) >= shortest {
+		return !isWords(run) && !technical.MatchString(run) && !measure.MatchString(run)
+	}
+	return len(run) == shortest-1 && isScrambled(run)
 }
 
 // isScrambled reports whether a text mixes both cases and digits.
@@ -78,5 +84,8 @@ func isWords(text string) bool {
 
 func isPronounceable(word string) bool {
 	word = strings.ToLower(word)
-	return len(word) <= longestAbbreviation || !consonants.MatchString(word) && 6*len(vowel.FindAllString(word, -1)) >= len(word)
+	if len(word) <= longestAbbreviation {
+		return true
+	}
+	return !consonants.MatchString(word) && 6*len(vowel.FindAllString(word, -1)) >= len(word)
 }

@@ -35,28 +35,31 @@ const (
 	SecretHash = "secret-hash"
 )
 
-// withHashes annotates the pod templates of workloads with a hash of the ConfigMaps, and one of the
+// addConfigHashes annotates the pod templates of workloads with a hash of the ConfigMaps, and one of the
 // Secrets, that their pods read. So a workload restarts when its configuration changes.
-func withHashes(items []*item, how *ConfigHash, prefix string) {
-	if how == nil {
-		return
+func addConfigHashes(items []*item, config *ConfigHash, prefix string) {
+	if config == nil {
+		return // The component does not set config_hash.
 	}
+
 	var all []*unstructured.Unstructured
 	for _, item := range items {
-		if !item.gone {
+		if !item.deleted {
 			all = append(all, item.Object)
 		}
 	}
+
 	for _, item := range items {
-		if item.failed || item.gone || !slices.Contains(restarting, item.ID().GroupKind().String()) {
+		if item.failed || item.deleted || !slices.Contains(restartingKinds, item.ID().GroupKind().String()) {
 			continue
 		}
-		configMaps := how.usedBy(item.Object, "ConfigMap", all)
-		secrets := how.usedBy(item.Object, "Secret", all)
+
+		configMaps := config.entriesReadBy(item.Object, "ConfigMap", all)
+		secrets := config.entriesReadBy(item.Object, "Secret", all)
 		if configMaps != nil || secrets != nil {
-			item.Object = item.Object.DeepCopy()
-			annotate(item.Object.Object, prefix+"/"+configMapHash, how.hashOf(configMaps))
-			annotate(item.Object.Object, prefix+"/"+SecretHash, how.hashOf(secrets))
+			item.Object = item.Object.DeepCopy() // The input must not be modified.
+			annotate(item.Object.Object, prefix+"/"+configMapHash, config.hashOf(configMaps))
+			annotate(item.Object.Object, prefix+"/"+SecretHash, config.hashOf(secrets))
 		}
 	}
 }
@@ -65,28 +68,33 @@ func withHashes(items []*item, how *ConfigHash, prefix string) {
 // objects.
 func SameSecrets(workload *unstructured.Unstructured, one, other []*unstructured.Unstructured) bool {
 	how := &ConfigHash{}
-	return maps.Equal(how.usedBy(workload, "Secret", one), how.usedBy(workload, "Secret", other))
+	return maps.Equal(how.entriesReadBy(workload, "Secret", one), how.entriesReadBy(workload, "Secret", other))
 }
 
-// restarting are the kinds whose pods are replaced when their template changes.
-var restarting = []string{"Deployment.apps", "StatefulSet.apps", "DaemonSet.apps"}
+// restartingKinds are the kinds whose pods are replaced when their template changes.
+var restartingKinds = []string{"Deployment.apps", "StatefulSet.apps", "DaemonSet.apps"}
 
-// usedBy returns the entries of ConfigMaps or Secrets that the pods of a workload read; nil if they read
-// none of the given objects.
-func (c *ConfigHash) usedBy(workload *unstructured.Unstructured, kind string, objects []*unstructured.Unstructured) map[string]string {
+// entriesReadBy returns the entries that the pods of a workload read from the objects of a kind, by "name/key".
+// kind is ConfigMap or Secret. The result is nil if the pods read none of the given objects.
+func (c *ConfigHash) entriesReadBy(
+	workload *unstructured.Unstructured, kind string, objects []*unstructured.Unstructured,
+) map[string]string {
 	var used map[string]string
 	pod, _, _ := unstructured.NestedMap(workload.Object, "spec", "template", "spec")
 	for _, read := range object.ConfigReadBy(pod) {
 		i := slices.IndexFunc(objects, func(obj *unstructured.Unstructured) bool {
-			return obj.GetKind() == kind && read.Kind == kind && obj.GetName() == read.Name && c.namespaceOf(obj) == c.namespaceOf(workload)
+			return obj.GetKind() == kind && read.Kind == kind &&
+				obj.GetName() == read.Name && c.namespaceOf(obj) == c.namespaceOf(workload)
 		})
 		if i < 0 {
-			continue
+			continue // The reference is to the other kind, or to an object outside the component.
 		}
+
 		if used == nil {
 			used = map[string]string{}
 		}
 		for key, value := range dataOf(objects[i]) {
+			// A reference without keys, such as envFrom, reads all of them.
 			if len(read.Keys) == 0 || slices.Contains(read.Keys, key) {
 				used[read.Name+"/"+key] = value
 			}
@@ -107,6 +115,8 @@ func dataOf(config *unstructured.Unstructured) map[string]string {
 		plain = "stringData"
 		encoded = "data"
 	}
+
+	// The plain field comes last, because stringData overrides data in Kubernetes, too.
 	entries := map[string]string{}
 	for _, field := range []string{encoded, plain} {
 		values, _ := config.Object[field].(map[string]any)
@@ -121,12 +131,13 @@ func dataOf(config *unstructured.Unstructured) map[string]string {
 	return entries
 }
 
-// hashOf returns a hash of entries; empty if there are none. Exported values that the entries contain
-// become a part of it.
+// hashOf returns a hash of entries; empty for nil. If they use an exported value, "${NAME}" follows the hash.
+// That is replaced later, so the annotation also changes with the exported value.
 func (c *ConfigHash) hashOf(entries map[string]string) string {
 	if entries == nil {
 		return ""
 	}
+
 	sum := sha256.New()
 	exports := ""
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
@@ -147,6 +158,7 @@ func annotate(workload map[string]any, key, value string) {
 	if value == "" {
 		return
 	}
+
 	parent := workload
 	for _, field := range []string{"spec", "template", "metadata", "annotations"} {
 		child, ok := parent[field].(map[string]any)

@@ -28,16 +28,18 @@ func documentsOf(text string) []string {
 
 var yamlLine = regexp.MustCompile(`\bline \d+`)
 
-// decode parses a document of a patch. The message of the parser may quote the patch, which may
-// contain a secret. So the error only contains the line, and problems with numbers.
-func decode(document string) (any, error) {
+// decodeDocument parses a document of a patch. The message of the parser may quote the patch, which may
+// contain a secret. So the error only contains the line, or a number that is too large.
+func decodeDocument(document string) (any, error) {
 	value, err := object.DecodeValue([]byte(document))
 	if err == nil {
 		return value, nil
 	}
 	if strings.HasPrefix(err.Error(), "number ") {
+		// The message is one of DecodeValue's own, such as "number … does not fit into 64 bits: quote it".
 		return nil, err
 	}
+
 	where := ""
 	if line := yamlLine.FindString(err.Error()); line != "" {
 		where = " (" + line + ")"

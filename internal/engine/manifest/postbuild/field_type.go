@@ -23,8 +23,8 @@ type fieldType struct {
 
 var stringField = fieldType{goType: reflect.TypeFor[string]()}
 
-// conventions are the types that fields with these names have in custom resources, too.
-var conventions = map[string]reflect.Type{
+// conventionalTypes are the types that fields with these names have in custom resources, too.
+var conventionalTypes = map[string]reflect.Type{
 	"metadata":       reflect.TypeFor[metav1.ObjectMeta](),
 	"labels":         reflect.TypeFor[map[string]string](),
 	"annotations":    reflect.TypeFor[map[string]string](),
@@ -35,7 +35,8 @@ var conventions = map[string]reflect.Type{
 	"initContainers": reflect.TypeFor[[]corev1.Container](),
 }
 
-// typeOfKind returns the type of a whole object.
+// typeOfKind returns the type of a whole object. It is unknown for kinds that client-go lacks, such as
+// custom resources.
 func typeOfKind(apiVersion, kind string) fieldType {
 	return fieldType{goType: scheme.Scheme.AllKnownTypes()[schema.FromAPIVersionAndKind(apiVersion, kind)]}
 }
@@ -47,7 +48,8 @@ func (f fieldType) kind() reflect.Kind {
 	return f.goType.Kind()
 }
 
-// entry returns the type of the value that has a key in this field.
+// entry returns the type of the value that has a key in this field. If the Go types do not know the key,
+// as in a custom resource, its name decides: "labels" is a map of strings everywhere.
 func (f fieldType) entry(key string) fieldType {
 	switch f.kind() {
 	case reflect.Map:
@@ -57,10 +59,10 @@ func (f fieldType) entry(key string) fieldType {
 			return found
 		}
 	}
-	return fieldType{goType: conventions[key]}
+	return fieldType{goType: conventionalTypes[key]}
 }
 
-// item returns the type of the items of this field.
+// item returns the type of the items of this field. It is unknown unless the field is a list.
 func (f fieldType) item() fieldType {
 	if f.kind() != reflect.Slice {
 		return fieldType{}
@@ -68,7 +70,7 @@ func (f fieldType) item() fieldType {
 	return fieldType{goType: f.goType.Elem()}
 }
 
-// structField finds a field by its name in JSON.
+// structField finds a field by its name in JSON. It returns the unknown type if the struct has no such field.
 func structField(in reflect.Type, key string) fieldType {
 	for field := range in.Fields() {
 		name, flags, _ := strings.Cut(field.Tag.Get("json"), ",")
@@ -76,13 +78,16 @@ func structField(in reflect.Type, key string) fieldType {
 		if goType.Kind() == reflect.Pointer {
 			goType = goType.Elem()
 		}
+
+		// In JSON, the fields of an embedded struct such as TypeMeta belong to the outer struct.
 		isInlined := name == "" && field.Anonymous && goType.Kind() == reflect.Struct
 		if isInlined {
 			if found := structField(goType, key); found.goType != nil {
 				return found
 			}
 		} else if cmp.Or(name, field.Name) == key {
-			// The API marks names and the values of environment variables as optional, but nobody unsets them with a variable.
+			// The API marks names and the values of environment variables as optional, but nobody unsets them
+			// with a variable.
 			optional := strings.Contains(flags, "omitempty") && key != "name" && key != "value"
 			return fieldType{goType: goType, optional: optional}
 		}
@@ -90,6 +95,7 @@ func structField(in reflect.Type, key string) fieldType {
 	return fieldType{}
 }
 
+// isString reports whether the field is a string in JSON. That includes bytes, such as the data of a Secret.
 func (f fieldType) isString() bool {
 	return f.kind() == reflect.String || f.goType == reflect.TypeFor[[]byte]()
 }

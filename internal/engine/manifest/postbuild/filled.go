@@ -11,48 +11,56 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// filled is a field that variables have filled, before the patches.
-type filled struct {
+// filledField is a field that variables have filled, before the patches.
+type filledField struct {
 	at    position
 	value any
+	// names are those of the variables.
 	names []string
-	// text becomes [object.Substituted.Text].
+	// text is the value as it was written, if only the schema of a custom resource can tell whether it is a
+	// string, as for 17 or no. Otherwise, it is empty. It becomes [object.Substituted.Text].
 	text string
 }
 
-// fields returns the field of a replacement with its value. In a custom resource, it adds the scalars whose type is
-// unknown.
-func (r replacement) fields(value any, custom bool) []filled {
+// filledFields describes the field of a replacement, which has got a value. In a custom resource, it adds the fields
+// within that value, because the schema may demand another type for each of them.
+func (r replacement) filledFields(value any, isCustomResource bool) []filledField {
 	if len(r.values) == 0 {
-		return nil
+		return nil // The text has a "$", as in "$$", but no variable.
 	}
-	whole := filled{at: r.at, value: value, names: slices.Sorted(maps.Keys(r.values))}
-	if !custom || !isPrintedPlain(r.before) {
-		return []filled{whole}
+
+	whole := filledField{at: r.at, value: value, names: slices.Sorted(maps.Keys(r.values))}
+	if !isCustomResource || !isPrintedPlain(r.before) {
+		// The type is certain: a built-in kind has its Go type, and a text such as "a: ${V}" is always a string.
+		return []filledField{whole}
 	}
 	return whole.withParts(r.node())
 }
 
-// withParts returns a field, and those within a list or map that it contains. node is its YAML, and can be nil.
-func (f filled) withParts(node *yaml.Node) []filled {
+// withParts returns a field, and those within a list or map that it contains. node is the value as YAML.
+// It is nil if the value cannot be read as YAML, and so is a string.
+func (f filledField) withParts(node *yaml.Node) []filledField {
 	if node == nil {
-		return []filled{f}
+		return []filledField{f}
 	}
-	var parts []filled
+
+	var parts []filledField
 	switch value := f.value.(type) {
 	case nil:
+		// The field is unset, so it has no type to correct.
 	case []any:
 		for i, inner := range node.Content {
-			part := filled{at: f.at.item(i), value: value[i], names: f.names}
+			part := filledField{at: f.at.item(i), value: value[i], names: f.names}
 			parts = append(parts, part.withParts(inner)...)
 		}
 	case map[string]any:
 		for pair := range slices.Chunk(node.Content, 2) {
 			key := pair[0].Value
-			part := filled{at: f.at.entry(key), value: value[key], names: f.names}
+			part := filledField{at: f.at.entry(key), value: value[key], names: f.names}
 			parts = append(parts, part.withParts(pair[1])...)
 		}
 	default:
+		// Without quotes, 17 can be a number or a string, and no a boolean or a string.
 		if typed, ok := object.ResolveScalar(node.Value); ok && typed != nil && isPlain(node) {
 			f.text = node.Value
 		}
@@ -61,7 +69,7 @@ func (f filled) withParts(node *yaml.Node) []filled {
 }
 
 // pointers returns where an object has the value after its patches, which can replace it or move it within a list.
-func (f filled) pointers(content map[string]any) []string {
+func (f filledField) pointers(content map[string]any) []string {
 	isOther := func(pointer string) bool {
 		value, exists := jsonvalue.ValueAt(content, pointer)
 		return !exists || !reflect.DeepEqual(value, f.value)
@@ -69,6 +77,8 @@ func (f filled) pointers(content map[string]any) []string {
 	if pointer := f.at.tokens.Pointer(); !isOther(pointer) {
 		return []string{pointer}
 	}
+
+	// A patch may have inserted an item before the value. So try every index of each list, which is nil in path.
 	pattern := slices.Clone(f.at.tokens)
 	for i, key := range f.at.path {
 		if key == nil {
@@ -78,12 +88,13 @@ func (f filled) pointers(content map[string]any) []string {
 	return slices.DeleteFunc(jsonvalue.Expand(content, pattern.Pointer()), isOther)
 }
 
-// result returns the manifest of an item, with what is known about its variables.
+// result returns the manifest of an item, and notes in it which fields still have the values of variables.
 func (i *item) result() object.Manifest {
 	manifest := i.Manifest
 	for _, f := range i.filled {
 		for _, pointer := range f.pointers(manifest.Object.Object) {
-			manifest.Substituted = append(manifest.Substituted, object.Substituted{Pointer: pointer, Names: f.names, Text: f.text})
+			manifest.Substituted = append(manifest.Substituted,
+				object.Substituted{Pointer: pointer, Names: f.names, Text: f.text})
 		}
 	}
 	return manifest

@@ -16,15 +16,16 @@ import (
 // contain pods, too.
 var containerFields = []string{"containers", "initContainers", "ephemeralContainers"}
 
-// images sets the images of objects. It asks kustomize only once for each image.
-type images struct {
+// imageSetter sets the images of objects. It asks kustomize only once for each image.
+type imageSetter struct {
 	filters []imagetag.Filter
-	known   map[string]string
+	// cache has the new name of each image that was seen.
+	cache map[string]string
 }
 
-// withImages sets the images of all objects.
-func withImages(items []*item, specs []Image) []error {
-	setter := &images{known: map[string]string{}}
+// setImages sets the images of all objects. It skips invalid specs, and returns their problems.
+func setImages(items []*item, specs []Image) []error {
+	setter := &imageSetter{cache: map[string]string{}}
 	var problems []error
 	for i, spec := range specs {
 		if err := checkImage(spec); err != nil {
@@ -39,15 +40,16 @@ func withImages(items []*item, specs []Image) []error {
 	if len(setter.filters) == 0 {
 		return problems
 	}
+
 	for _, item := range items {
 		// A CRD only describes containers.
-		if item.failed || item.gone || item.Object.GetKind() == "CustomResourceDefinition" {
+		if item.failed || item.deleted || item.Object.GetKind() == "CustomResourceDefinition" {
 			continue
 		}
 		if !setter.changes(item.Object.Object) {
 			continue
 		}
-		item.Object = item.Object.DeepCopy()
+		item.Object = item.Object.DeepCopy() // The input must not be modified.
 		setter.set(item.Object.Object)
 	}
 	return problems
@@ -64,19 +66,20 @@ func checkImage(spec Image) error {
 }
 
 // changes reports whether an object contains an image that would be replaced.
-func (i *images) changes(value any) bool {
+func (i *imageSetter) changes(value any) bool {
 	found := false
-	i.visit(value, func(_ map[string]any, _, image string) { found = found || i.renamed(image) != image })
+	i.visit(value, func(_ map[string]any, _, image string) { found = found || i.newImage(image) != image })
 	return found
 }
 
-func (i *images) set(value any) {
-	i.visit(value, func(parent map[string]any, field, image string) { parent[field] = i.renamed(image) })
+// set replaces the images of an object in place.
+func (i *imageSetter) set(value any) {
+	i.visit(value, func(parent map[string]any, field, image string) { parent[field] = i.newImage(image) })
 }
 
 // visit calls a function for every image of an object: images of containers, and images that are
 // mounted as volumes.
-func (i *images) visit(value any, call func(parent map[string]any, field, image string)) {
+func (i *imageSetter) visit(value any, call func(parent map[string]any, field, image string)) {
 	switch v := value.(type) {
 	case map[string]any:
 		for _, name := range containerFields {
@@ -97,17 +100,20 @@ func (i *images) visit(value any, call func(parent map[string]any, field, image 
 	}
 }
 
+// visitText calls a function for a field, unless it is missing or no string.
 func visitText(parent map[string]any, field string, call func(parent map[string]any, field, image string)) {
 	if text, ok := parent[field].(string); ok {
 		call(parent, field, text)
 	}
 }
 
-// renamed returns the name of an image after all replacements.
-func (i *images) renamed(image string) string {
-	if known, ok := i.known[image]; ok {
+// newImage returns the name of an image after all replacements.
+func (i *imageSetter) newImage(image string) string {
+	if known, ok := i.cache[image]; ok {
 		return known
 	}
+
+	// The filters of kustomize only change objects, so put the image into one.
 	node := yaml.NewMapRNode(&map[string]string{"image": image})
 	result := image
 	for _, filter := range i.filters {
@@ -118,6 +124,6 @@ func (i *images) renamed(image string) string {
 			result = field.Value.YNode().Value
 		}
 	}
-	i.known[image] = result
+	i.cache[image] = result
 	return result
 }

@@ -13,7 +13,8 @@ import (
 )
 
 // jsonSteps parses the operations of a JSON patch. They are applied to JSON text instead of by
-// kustomize, which rounds whole numbers of more than 53 bits.
+// kustomize, which rounds whole numbers of more than 53 bits. field names the patch in messages, as in
+// "patches[0]", and documents is the number of its YAML documents.
 func jsonSteps(field string, target *selector, operations []any, documents int) ([]step, error) {
 	switch {
 	case documents > 1:
@@ -28,6 +29,7 @@ func jsonSteps(field string, target *selector, operations []any, documents int) 
 			return nil, fmt.Errorf("operation %d: %w", i+1, err)
 		}
 	}
+
 	text, err := object.EncodeCanonical(operations)
 	if err != nil {
 		return nil, err
@@ -36,6 +38,7 @@ func jsonSteps(field string, target *selector, operations []any, documents int) 
 	if err != nil {
 		return nil, errors.New("the operations cannot be read")
 	}
+
 	return []step{{
 		field:    field,
 		selector: target,
@@ -47,22 +50,24 @@ func jsonSteps(field string, target *selector, operations []any, documents int) 
 				out, err = applyOperations(patch, content)
 			}
 			if err != nil {
-				return nil, cmp.Or(needlessRemoval(patch, content), err)
+				return nil, cmp.Or(explainMissingField(patch, content), err)
 			}
 			return out, nil
 		},
 	}}, nil
 }
 
-// needlessRemoval explains a patch that fails because it removes a missing field; nil for other failures.
+// explainMissingField explains a patch that fails because it removes a missing field; nil for other failures.
 // That happens when a new version of a chart corrects the field that the user had to remove.
-func needlessRemoval(patch jsonpatch.Patch, content map[string]any) error {
+func explainMissingField(patch jsonpatch.Patch, content map[string]any) error {
+	// Apply the operations one by one, to find the first that fails.
 	for i, operation := range patch {
 		after, err := applyOperations(jsonpatch.Patch{operation}, content)
 		if err == nil {
 			content = after
 			continue
 		}
+
 		if operation.Kind() != "remove" {
 			return nil
 		}
@@ -73,6 +78,7 @@ func needlessRemoval(patch jsonpatch.Patch, content map[string]any) error {
 	return nil
 }
 
+// withEmptyAnnotations returns a shallow copy of an object whose annotations are an empty map.
 func withEmptyAnnotations(content map[string]any) map[string]any {
 	copied := maps.Clone(content)
 	metadata := map[string]any{}
@@ -82,27 +88,30 @@ func withEmptyAnnotations(content map[string]any) map[string]any {
 	return copied
 }
 
-// needs are the required fields of each kind of operation.
-var needs = map[string][]string{
+// requiredFields are the required fields of each kind of operation.
+var requiredFields = map[string][]string{
 	"add": {"path", "value"}, "replace": {"path", "value"}, "test": {"path", "value"},
 	"remove": {"path"}, "move": {"from", "path"}, "copy": {"from", "path"},
 }
 
+// checkOperation returns an error unless an operation has the form that RFC 6902 demands.
 func checkOperation(operation any) error {
 	fields, ok := operation.(map[string]any)
 	if !ok {
 		return errors.New("the operation must be a map with op, path and value")
 	}
 	kind, _ := fields["op"].(string)
-	needed, ok := needs[kind]
+	needed, ok := requiredFields[kind]
 	if !ok {
 		return errors.New("op must be add, remove, replace, move, copy or test")
 	}
+
 	for _, name := range needed {
 		value, ok := fields[name]
 		if !ok {
 			return fmt.Errorf("%s is missing", name)
 		}
+		// "value" can be anything. The other fields, "path" and "from", are JSON pointers.
 		path, isText := value.(string)
 		isPointer := isText && path != "" && path[0] == '/'
 		if name != "value" && !isPointer {
@@ -112,10 +121,7 @@ func checkOperation(operation any) error {
 	return nil
 }
 
-// applyOperations turns a panic of the library into an error.
-//
-// JSON patches are applied to JSON text, because kustomize rounds whole numbers of more than 53
-// bits. Strategic merge patches are those of kustomize. Tests compare both with kustomize.
+// applyOperations returns a patched copy of an object. It turns a panic of the library into an error.
 func applyOperations(patch jsonpatch.Patch, content map[string]any) (out map[string]any, err error) {
 	defer func() {
 		if recover() != nil {
@@ -123,6 +129,7 @@ func applyOperations(patch jsonpatch.Patch, content map[string]any) (out map[str
 			err = errors.New("the operations cannot be applied")
 		}
 	}()
+
 	before, err := object.EncodeCanonical(content)
 	if err != nil {
 		return nil, err

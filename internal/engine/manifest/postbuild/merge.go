@@ -16,49 +16,62 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// mergeSteps parses strategic merge patches, one per document.
+// mergeSteps parses strategic merge patches, one per document. field names them in messages, as in "patches[0]".
+// target is nil if each document names its own object.
 func mergeSteps(field string, target *selector, documents []string) ([]step, error) {
 	if target != nil && len(documents) > 1 {
 		return nil, errors.New("a patch with a target must be a single document, because the target applies to all documents")
 	}
+
 	var steps []step
 	for i, document := range documents {
-		patch, err := readMerge(document)
+		patch, err := parseMergePatch(document)
 		if err != nil {
 			if len(documents) > 1 {
 				err = fmt.Errorf("document %d: %w", i+1, err)
 			}
 			return nil, err
 		}
-		one := step{field: field, selector: target, merges: true, id: effectiveID(resid.FromRNode(&patch.RNode))}
-		one.change = func(content map[string]any) (map[string]any, error) { return merge(content, patch, target != nil) }
+
+		one := step{
+			field:            field,
+			selector:         target,
+			isStrategicMerge: true,
+			id:               effectiveID(resid.FromRNode(&patch.RNode)),
+		}
+		one.change = func(content map[string]any) (map[string]any, error) {
+			return merge(content, patch, target != nil)
+		}
 		steps = append(steps, one)
 	}
 	return steps, nil
 }
 
-// readMerge parses one patch as kustomize does, with YAML 1.2.
-func readMerge(document string) (*resource.Resource, error) {
-	value, err := decode(document)
+// parseMergePatch parses one patch as kustomize does, with YAML 1.2.
+func parseMergePatch(document string) (*resource.Resource, error) {
+	// The first parse only checks the document, and gives errors that do not quote it.
+	value, err := decodeDocument(document)
 	if err != nil {
 		return nil, err
 	}
 	if _, ok := value.(map[string]any); !ok {
 		return nil, errors.New("the patch is neither an object nor a list of operations")
 	}
+
 	nodes, err := kio.FromBytes([]byte(document))
 	if err != nil || len(nodes) != 1 {
 		return nil, errors.New("the patch cannot be read as one object")
 	}
 	node := nodes[0]
-	if missing := missingIn(node); missing != "" {
+	if missing := missingIdentityField(node); missing != "" {
 		return nil, fmt.Errorf("%s is missing: a strategic merge patch requires apiVersion, kind and metadata.name", missing)
 	}
 	keepDates(node.YNode())
 	return &resource.Resource{RNode: *node}, nil
 }
 
-func missingIn(node *yaml.RNode) string {
+// missingIdentityField names the first field that a patch lacks to identify an object; empty if it lacks none.
+func missingIdentityField(node *yaml.RNode) string {
 	switch {
 	case node.GetKind() == "":
 		return "kind"
@@ -82,8 +95,9 @@ func keepDates(node *yaml.Node) {
 // factory returns the factory for the resources of kustomize.
 var factory = sync.OnceValue(func() *resource.Factory { return provider.NewDefaultDepProvider().GetResourceFactory() })
 
-// merge merges a patch into an object. A patch with a target applies to objects of any kind and
-// version.
+// merge returns an object with a patch merged into it; nil if the patch deletes the object. A patch with a
+// target applies to objects of any kind and version. Errors and panics of kustomize may quote the object,
+// so they are replaced.
 func merge(content map[string]any, patch *resource.Resource, targeted bool) (out map[string]any, err error) {
 	defer func() {
 		if recover() != nil {
@@ -91,11 +105,13 @@ func merge(content map[string]any, patch *resource.Resource, targeted bool) (out
 			err = errMerge
 		}
 	}()
+
 	subject, err := factory().FromMap(content)
 	if err != nil {
 		return nil, errMerge
 	}
 	if targeted {
+		// A ResMap first gives the patch the group and version of the object, as for a target in a kustomization.
 		all := resmap.New()
 		if err := all.Append(subject); err != nil {
 			return nil, errMerge
@@ -107,8 +123,9 @@ func merge(content map[string]any, patch *resource.Resource, targeted bool) (out
 	if err != nil {
 		return nil, mergeError(err)
 	}
+
 	if subject.IsNilOrEmpty() {
-		return nil, nil
+		return nil, nil // The patch has "$patch: delete".
 	}
 	text, err := subject.MarshalJSON()
 	if err != nil {

@@ -274,7 +274,7 @@ func TestManyObjects(t *testing.T) {
 	}
 	changes := 0
 	steps[0].change = func(content map[string]any) (map[string]any, error) { changes++; return content, nil }
-	items, _, err := substituted(t.Context(), in, spec, options)
+	items, _, err := substituteAll(t.Context(), in, spec, options)
 	if err != nil {
 		t.Fatal(err)
 	}

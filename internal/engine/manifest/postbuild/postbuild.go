@@ -34,11 +34,12 @@ type Spec struct {
 	// and "$" has no meaning.
 	Variables map[string]string
 	// ExpectsVariables means that the component looks for variables in the cluster. If it has found none,
-	// objects get a note about each variable that stays. Exports are names that are replaced later.
+	// objects get a note about each variable that stays.
 	ExpectsVariables bool
-	Exports          []string
-	Patches          []Patch
-	Images           []Image
+	// Exports are the names of the component's exported values. They are replaced later, so they get no such note.
+	Exports []string
+	Patches []Patch
+	Images  []Image
 	// ConfigHash restarts workloads when their configuration changes; nil to disable this.
 	ConfigHash *ConfigHash
 }
@@ -76,34 +77,40 @@ type item struct {
 	object.Manifest
 	// failed means that the object has a problem. Patches still match it, but do not change it.
 	failed bool
-	gone   bool
-	filled []filled
+	// deleted means that a patch has removed the object with "$patch: delete".
+	deleted bool
+	// filled are the fields whose variables were replaced.
+	filled []filledField
 }
 
 // Apply applies a spec. It returns the objects without problems, and all problems as joined errors.
 // Each is an [*object.Error] or a [*SpecError]. Objects that did not change are those of the input.
 func Apply(ctx context.Context, manifests []object.Manifest, spec Spec, opts Options) ([]object.Manifest, error) {
-	items, problems, err := substituted(ctx, manifests, spec, opts)
+	items, problems, err := substituteAll(ctx, manifests, spec, opts)
 	if err != nil {
 		return nil, err
 	}
-	found, err := patched(ctx, items, spec.Patches)
+
+	found, err := applyPatches(ctx, items, spec.Patches)
 	if err != nil {
 		return nil, err
 	}
 	problems = append(problems, found...)
-	problems = append(problems, withImages(items, spec.Images)...)
-	withHashes(items, spec.ConfigHash, opts.AnnotationPrefix)
+
+	problems = append(problems, setImages(items, spec.Images)...)
+	// The hashes come last, so that they cover the configuration as it is applied.
+	addConfigHashes(items, spec.ConfigHash, opts.AnnotationPrefix)
+
 	out := make([]object.Manifest, 0, len(items))
 	for _, item := range items {
-		if !item.failed && !item.gone {
+		if !item.failed && !item.deleted {
 			out = append(out, item.result())
 		}
 	}
 	return out, errors.Join(problems...)
 }
 
-// problem returns an error about an object.
-func problem(manifest object.Manifest, err error) error {
+// objectError returns an error about an object.
+func objectError(manifest object.Manifest, err error) error {
 	return &object.Error{ID: manifest.ID(), Origin: manifest.Origin, Err: err}
 }

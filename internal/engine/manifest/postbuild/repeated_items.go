@@ -16,17 +16,19 @@ func droppedByMerge(before, after map[string]any) []string {
 	if len(dropped) == 0 {
 		return nil
 	}
+
 	// An item that survives an empty patch was changed or removed on purpose.
-	empty, _ := readMerge("{kind: Any, metadata: {name: any}}") // The text is valid.
+	empty, _ := parseMergePatch("{kind: Any, metadata: {name: any}}") // The text is valid.
 	unpatched, err := merge(before, empty, true)
 	if err != nil {
-		return dropped
+		return dropped // Nothing tells the two cases apart, so name all items.
 	}
-	unasked := lostRepetitions("", before, unpatched)
-	return slices.DeleteFunc(dropped, func(item string) bool { return !slices.Contains(unasked, item) })
+	lostWithoutPatch := lostRepetitions("", before, unpatched)
+	return slices.DeleteFunc(dropped, func(item string) bool { return !slices.Contains(lostWithoutPatch, item) })
 }
 
-// lostRepetitions names the list items that the second value lacks, although it still has their key.
+// lostRepetitions names the list items that after lacks, although it still has an item with their merge key.
+// path is the place of both values in their object, as in ".spec.containers[0]".
 func lostRepetitions(path string, before, after any) (lost []string) {
 	switch was := before.(type) {
 	case map[string]any:
@@ -41,14 +43,19 @@ func lostRepetitions(path string, before, after any) (lost []string) {
 		for i, item := range was {
 			key := mergeKey(item)
 			at := fmt.Sprintf("%s[%d]", path, i)
-			kept := has[key]
+			remaining := has[key]
 			equalsItem := func(other any) bool { return reflect.DeepEqual(item, other) }
+
+			// The order matters: of two items with one key, the one that has stayed must not count as lost.
 			switch {
-			case key == "", len(kept) == 0, slices.ContainsFunc(kept, equalsItem):
-			case len(kept) < len(had[key]):
+			case key == "", len(remaining) == 0, slices.ContainsFunc(remaining, equalsItem):
+				// The item has no merge key, was removed together with its key, or is still there.
+			case len(remaining) < len(had[key]):
+				// Two ports had the same containerPort, for example, and only the other one is left.
 				lost = append(lost, at+nameRemark(item))
 			default:
-				lost = append(lost, lostRepetitions(at, item, kept[0])...)
+				// The item has changed. It may have lost an item itself, as a container can lose a port.
+				lost = append(lost, lostRepetitions(at, item, remaining[0])...)
 			}
 		}
 	}
@@ -67,7 +74,10 @@ func byMergeKey(items []any) map[string][]any {
 // mergeKey returns the value that identifies an item in the lists of built-in kinds; empty if it has none.
 func mergeKey(item any) string {
 	fields, _ := item.(map[string]any)
-	for _, name := range []string{"containerPort", "port", "mountPath", "devicePath", "ip", "topologyKey", "uid", "name"} {
+	// "name" comes last, because ports and volume mounts have a name, too, but are merged by another field.
+	for _, name := range []string{
+		"containerPort", "port", "mountPath", "devicePath", "ip", "topologyKey", "uid", "name",
+	} {
 		if fields[name] != nil {
 			return object.LeafText(fields[name])
 		}
@@ -75,6 +85,7 @@ func mergeKey(item any) string {
 	return ""
 }
 
+// nameRemark returns the name of a list item for a message, as in " (http)"; empty if it has none.
 func nameRemark(item any) string {
 	if fields, _ := item.(map[string]any); fields["name"] != nil {
 		return " (" + object.LeafText(fields["name"]) + ")"

@@ -11,22 +11,23 @@ import (
 
 // The library of Flux reads these operators of a shell as ":-".
 const (
-	requires    = ":?"
-	alternative = ":+"
+	requiredOperator    = ":?"
+	alternativeOperator = ":+"
 )
 
 // shellForm is a variable with an operator that gives another result than in a shell.
 type shellForm struct{ name, operator string }
 
-// escape says how to keep the form. It leaves out the text after the operator, which can be secret.
-func (f shellForm) escape() string {
+// escapeAdvice says how to keep the form. It leaves out the text after the operator, which can be secret.
+func (f shellForm) escapeAdvice() string {
 	return fmt.Sprintf(`If the variable belongs to a script, replace "${%s" with "$${%[1]s"`, f.name+f.operator)
 }
 
-// checkShellForms refuses a required variable that is undefined, and returns a note for each other [shellForm].
+// checkShellForms looks for ${NAME:?text} and ${NAME:+text}, which Flux's library treats like ${NAME:-text}.
+// It returns an error for ":?" with an undefined variable, and a note for each other [shellForm].
 // All variables of the content must be well-formed.
 func checkShellForms(content map[string]any, values map[string]string, opts Options) (notes []string, err error) {
-	in := func(text string) (forms []shellForm) {
+	formsIn := func(text string) (forms []shellForm) {
 		for part := range strings.SplitSeq(text, endOfText) {
 			if tree, err := parse.Parse(part); err == nil {
 				forms = append(forms, shellFormsIn(tree.Root, values)...)
@@ -34,26 +35,32 @@ func checkShellForms(content map[string]any, values map[string]string, opts Opti
 		}
 		return forms
 	}
+
 	var undefined []string
 	escape := ""
-	for _, found := range firstUses(content, in) {
+	for _, found := range firstUses(content, formsIn) {
 		form := found.use
 		place := fmt.Sprintf("%s (in %s)", found.use.name, found.field)
 		_, defined := values[form.name]
+
+		// ":+" comes first, so the other cases are ":?" with an empty variable, and with an undefined one.
 		switch {
-		case form.operator == alternative:
+		case form.operator == alternativeOperator:
 			notes = append(notes, fmt.Sprintf(`%s has the operator ":+", which works like ":-", as in Flux. `+
-				"Put the whole text into a variable instead. %s.", place, form.escape()))
+				"Put the whole text into a variable instead. %s.", place, form.escapeAdvice()))
 		case defined:
-			notes = append(notes, fmt.Sprintf(`%s is empty, so the text after ":?" is deployed as its value. Give it a value. %s.`, place, form.escape()))
+			notes = append(notes, fmt.Sprintf(
+				`%s is empty, so the text after ":?" is deployed as its value. Give it a value. %s.`,
+				place, form.escapeAdvice()))
 		default:
 			undefined = append(undefined, place)
-			escape = form.escape()
+			escape = form.escapeAdvice()
 		}
 	}
+
 	if len(undefined) > 0 {
 		return nil, fmt.Errorf("no value for %s. Set it in substitute. %s. To keep all variables of the object, annotate it with %s/%s: \"true\"",
-			strings.Join(undefined, ", "), escape, opts.AnnotationPrefix, ownSubstitute)
+			strings.Join(undefined, ", "), escape, opts.AnnotationPrefix, disableAnnotation)
 	}
 	return notes, nil
 }
@@ -66,25 +73,30 @@ func shellFormsIn(node parse.Node, values map[string]string) (forms []shellForm)
 		inner = node.Nodes
 	case *parse.FuncNode:
 		empty := values[node.Param] == ""
-		if node.Name == alternative || (node.Name == requires && empty) {
+		// With a value, ${NAME:?text} gives that value, as in a shell. ${NAME:+text} always differs.
+		if node.Name == alternativeOperator || (node.Name == requiredOperator && empty) {
 			forms = append(forms, shellForm{node.Param, node.Name})
 		}
+		// A default only counts for an empty variable. Other arguments, as in ${NAME/a/b}, always count.
 		if empty || !hasDefault(node.Name) {
 			inner = node.Args
 		}
 	}
+
 	for _, part := range inner {
 		forms = append(forms, shellFormsIn(part, values)...)
 	}
 	return forms
 }
 
-// unreplacedNotes names the variables that stay in an object, because there is not a single value.
+// unreplacedNotes names the variables that stay in an object, because substitute_from has found no value at all.
+// It omits exports, which are the names of values that are replaced later.
 func unreplacedNotes(content map[string]any, exports []string) []string {
 	variablesIn := func(text string) []string {
 		used, _ := usesOf(text) // A malformed text has no variable to name.
 		return slices.Sorted(maps.Keys(used))
 	}
+
 	var places []string
 	for _, found := range firstUses(content, variablesIn) {
 		if !slices.Contains(exports, found.use) {
@@ -95,7 +107,8 @@ func unreplacedNotes(content map[string]any, exports []string) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("substitute_from has found no variables, so nothing replaces %s, not even a default. "+
-		`To use the defaults, set any variable in post_build, such as substitute = { UNUSED = "" }.`, strings.Join(places, ", "))}
+		`To use the defaults, set any variable in post_build, such as substitute = { UNUSED = "" }.`,
+		strings.Join(places, ", "))}
 }
 
 // firstUse is something in the texts of an object, with the first field that has it.
@@ -105,19 +118,21 @@ type firstUse[T comparable] struct {
 }
 
 // firstUses returns what a function finds in the keys and strings of an object, in the order of the fields.
-func firstUses[T comparable](content map[string]any, in func(text string) []T) (all []firstUse[T]) {
+func firstUses[T comparable](content map[string]any, find func(text string) []T) (all []firstUse[T]) {
 	seen := map[T]bool{}
 	for {
+		// fieldWith stops at the first field with something new, so each round searches the object again.
 		var fresh []T
 		field := fieldWith(content, func(text string) bool {
-			fresh = slices.DeleteFunc(in(text), func(use T) bool { return seen[use] })
+			fresh = slices.DeleteFunc(find(text), func(use T) bool { return seen[use] })
 			return len(fresh) > 0
 		})
 		if len(fresh) == 0 {
 			return all
 		}
+
 		for _, use := range fresh {
-			if !seen[use] {
+			if !seen[use] { // One text can use a variable twice.
 				all = append(all, firstUse[T]{use, field})
 				seen[use] = true
 			}

@@ -20,35 +20,39 @@ import (
 // Marks of an object whose variables are not replaced: the label or annotation of Flux, and our own
 // annotation.
 const (
-	fluxSubstitute = "kustomize.toolkit.fluxcd.io/substitute"
-	ownSubstitute  = "disableSubstitution"
-	disabled       = "disabled"
+	fluxSubstitute    = "kustomize.toolkit.fluxcd.io/substitute"
+	disableAnnotation = "disableSubstitution"
+	disabled          = "disabled"
 )
 
 var variableName = regexp.MustCompile(`^[_A-Za-z][_A-Za-z0-9]*$`)
 
 var lineBreaks = strings.NewReplacer("\n", "", "\r", "")
 
-// substituted replaces the variables in all objects.
-func substituted(ctx context.Context, manifests []object.Manifest, spec Spec, opts Options) ([]*item, []error, error) {
-	values, problems := valuesOf(spec.Variables)
+// substituteAll replaces the variables in all objects, and returns them with their problems. An object with a
+// problem stays as it is, and is marked as failed. The last result is only the error of the context.
+func substituteAll(ctx context.Context, manifests []object.Manifest, spec Spec, opts Options) ([]*item, []error, error) {
+	values, problems := cleanVariables(spec.Variables)
 	items := make([]*item, 0, len(manifests))
 	for _, manifest := range manifests {
 		if err := ctx.Err(); err != nil {
 			return nil, nil, err
 		}
+
 		found := []*item{{Manifest: manifest}}
 		var err error
 		hasNoVariables := len(spec.Variables) == 0 && !spec.ExpectsVariables
 		switch {
-		case hasNoVariables, keepsVariables(manifest, opts), !mentions(manifest.Object.Object, "$"):
+		case hasNoVariables, disablesSubstitution(manifest, opts), !containsText(manifest.Object.Object, "$"):
+			// There is nothing to replace. This case comes first, so that such an object gets no note either.
 		case len(spec.Variables) == 0:
+			// substitute_from has found nothing. Without any variable, not even defaults are used.
 			found[0].Notes = unreplacedNotes(manifest.Object.Object, spec.Exports)
 		default:
 			found, err = substitute(manifest, values, opts)
 		}
 		if err != nil {
-			problems = append(problems, problem(manifest, err))
+			problems = append(problems, objectError(manifest, err))
 			found = []*item{{Manifest: manifest, failed: true}}
 		}
 		items = append(items, found...)
@@ -56,9 +60,9 @@ func substituted(ctx context.Context, manifests []object.Manifest, spec Spec, op
 	return items, problems, nil
 }
 
-// valuesOf checks the names of variables. It removes line breaks from values, as Flux does. Those of
+// cleanVariables checks the names of variables. It removes line breaks from values, as Flux does. Those of
 // files in a Secret are usually unintended.
-func valuesOf(variables map[string]string) (map[string]string, []error) {
+func cleanVariables(variables map[string]string) (map[string]string, []error) {
 	var problems []error
 	values := make(map[string]string, len(variables))
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
@@ -75,16 +79,17 @@ func valuesOf(variables map[string]string) (map[string]string, []error) {
 	return values, problems
 }
 
-func keepsVariables(manifest object.Manifest, opts Options) bool {
+// disablesSubstitution reports whether an object is exempt from substitution, by Flux's label or annotation or by ours.
+func disablesSubstitution(manifest object.Manifest, opts Options) bool {
 	labels := entriesOf(manifest, "labels")
 	annotations := entriesOf(manifest, "annotations")
-	_, own := object.Annotation(annotations, opts.AnnotationPrefix, ownSubstitute)
+	_, own := object.Annotation(annotations, opts.AnnotationPrefix, disableAnnotation)
 	return labels[fluxSubstitute] == disabled || annotations[fluxSubstitute] == disabled ||
 		own == "true"
 }
 
-// entriesOf returns labels or annotations. If one of them is null, the accessors of unstructured
-// objects would return none.
+// entriesOf returns the labels or annotations of an object. GetLabels and GetAnnotations would return none
+// if one value were no string, such as a number.
 func entriesOf(manifest object.Manifest, field string) map[string]string {
 	metadata, _ := manifest.Object.Object["metadata"].(map[string]any)
 	entries, _ := metadata[field].(map[string]any)
@@ -96,17 +101,17 @@ func entriesOf(manifest object.Manifest, field string) map[string]string {
 	return texts
 }
 
-// mentions reports whether a key or value contains a text.
-func mentions(value any, text string) bool {
+// containsText reports whether a key or value contains a text.
+func containsText(value any, text string) bool {
 	switch v := value.(type) {
 	case map[string]any:
 		for key, item := range v {
-			if strings.Contains(key, text) || mentions(item, text) {
+			if strings.Contains(key, text) || containsText(item, text) {
 				return true
 			}
 		}
 	case []any:
-		return slices.ContainsFunc(v, func(item any) bool { return mentions(item, text) })
+		return slices.ContainsFunc(v, func(item any) bool { return containsText(item, text) })
 	case string:
 		return strings.Contains(v, text)
 	}
@@ -114,13 +119,13 @@ func mentions(value any, text string) bool {
 }
 
 // substitute replaces the variables of one object, in each key and each string on its own. So a value
-// cannot change anything outside its field.
+// cannot change anything outside its field. It returns several items only if the result is a List.
 func substitute(manifest object.Manifest, values map[string]string, opts Options) ([]*item, error) {
 	content := manifest.Object.Object
 	used := uses{}
 	wellFormed := used.addFields(content)
 	if !wellFormed {
-		return nil, malformed(content, opts)
+		return nil, malformedError(content, opts)
 	}
 	if undefined := used.undefined(values); len(undefined) > 0 {
 		return nil, undefinedError(content, undefined, opts)
@@ -129,22 +134,28 @@ func substitute(manifest object.Manifest, values map[string]string, opts Options
 	if err != nil {
 		return nil, err
 	}
+
+	// The kind decides the types of the fields, and can have variables itself.
 	s := substitution{values: values}
-	apiVersion, _ := s.text(manifest.Object.GetAPIVersion(), aName).(string)
-	kind, _ := s.text(manifest.Object.GetKind(), aName).(string)
+	apiVersion, _ := s.text(manifest.Object.GetAPIVersion(), namePosition).(string)
+	kind, _ := s.text(manifest.Object.GetKind(), namePosition).(string)
 	whole := typeOfKind(apiVersion, kind)
-	s.custom = whole.goType == nil
+	s.isCustomResource = whole.goType == nil
 	replaced := s.entries(content, position{field: whole})
+	// The library can still fail for a text that it has parsed.
 	if errors.Is(s.err, errMalformed) {
-		return nil, malformed(content, opts)
+		return nil, malformedError(content, opts)
 	}
 	if s.err != nil {
 		return nil, fmt.Errorf("with the values of %s: %w", used, s.err)
 	}
+
+	// Check that the result is still a valid object. An empty variable can leave it without a name, for example.
 	found, err := object.FromMap(manifest.Origin, replaced)
 	if err != nil {
 		return nil, fmt.Errorf("with the values of %s: %s", used, withoutValues(err, content))
 	}
+
 	items := make([]*item, len(found))
 	for i, one := range found {
 		one.Notes = notes
@@ -153,19 +164,20 @@ func substitute(manifest object.Manifest, values map[string]string, opts Options
 	return items, nil
 }
 
-// aName is the position of a key, or of another string that says where a field is.
-var aName = position{field: stringField}
+// namePosition is the position for a key, an apiVersion or a kind: a string without a path in the object.
+var namePosition = position{field: stringField}
 
 // substitution copies the fields of an object, and replaces their variables.
 type substitution struct {
 	values map[string]string
-	// custom means that the type of the object is not linked.
-	custom bool
-	filled []filled
+	// isCustomResource means that client-go has no Go type for the object's kind.
+	isCustomResource bool
+	filled           []filledField
 	// err is the first problem.
 	err error
 }
 
+// value returns a copy of any value with its variables replaced.
 func (s *substitution) value(value any, at position) any {
 	switch v := value.(type) {
 	case map[string]any:
@@ -182,23 +194,30 @@ func (s *substitution) value(value any, at position) any {
 	return value
 }
 
+// entries returns a copy of a map with the variables in its keys and values replaced.
 func (s *substitution) entries(entries map[string]any, at position) map[string]any {
 	replaced := make(map[string]any, len(entries))
-	written := make(map[string]string, len(entries))
+	// originalKeys has each key as the manifest spells it, by the key that it has become.
+	originalKeys := make(map[string]string, len(entries))
 	for _, key := range slices.Sorted(maps.Keys(entries)) {
-		name, isName := s.text(key, aName).(string)
+		name, isName := s.text(key, namePosition).(string)
 		value := s.value(entries[key], at.entry(name))
+
+		// A key that is only an empty variable becomes null. Two keys may become one if that loses no value.
 		if !isName {
 			s.err = cmp.Or(s.err, fmt.Errorf("the key %q is empty. Give its variable a value or a default", key))
-		} else if other, twice := written[name]; twice && !reflect.DeepEqual(value, replaced[name]) {
-			s.err = cmp.Or(s.err, fmt.Errorf("the keys %q and %q are the same. Change a variable, or remove one of the keys", other, key))
+		} else if other, twice := originalKeys[name]; twice && !reflect.DeepEqual(value, replaced[name]) {
+			s.err = cmp.Or(s.err,
+				fmt.Errorf("the keys %q and %q are the same. Change a variable, or remove one of the keys", other, key))
 		}
 		replaced[name] = value
-		written[name] = key
+		originalKeys[name] = key
 	}
 	return replaced
 }
 
+// text replaces the variables of a string. The result has the type that suits the field, so it can be a
+// number, for example. It also notes which field the variables have filled.
 func (s *substitution) text(text string, at position) any {
 	if !strings.Contains(text, "$") {
 		return text
@@ -208,20 +227,23 @@ func (s *substitution) text(text string, at position) any {
 		s.err = cmp.Or(s.err, errMalformed)
 		return text
 	}
+
 	used, _ := usesOf(text) // replace has parsed the same text.
 	values := make(map[string]string, len(used))
 	for name := range used {
 		values[name] = s.values[name]
 	}
+
 	r := replacement{before: text, after: after, values: values, at: at}
 	value := r.value()
+	// Keys, and the apiVersion and kind that are replaced in advance, have no path and are not noted.
 	if len(at.path) > 0 {
-		s.filled = append(s.filled, r.fields(value, s.custom)...)
+		s.filled = append(s.filled, r.filledFields(value, s.isCustomResource)...)
 	}
 	return value
 }
 
-// replace turns a panic of the library into an error.
+// replace replaces the variables of a text with Flux's library. It turns a panic of the library into an error.
 func replace(text string, values map[string]string) (out string, err error) {
 	defer func() {
 		if recover() != nil {
@@ -229,6 +251,8 @@ func replace(text string, values map[string]string) (out string, err error) {
 			err = errMalformed
 		}
 	}()
+
+	// The library would drop everything after a NUL character, so it gets each part on its own.
 	parts := strings.Split(text, endOfText)
 	for i, part := range parts {
 		parts[i], err = envsubst.Eval(part, func(name string) (string, bool) {
@@ -247,16 +271,17 @@ const endOfText = "\x00"
 
 var quotedPart = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 
-// withoutValues returns the reason why the result is not an object. It omits a reason that quotes anything
-// but the manifest, because that is a part of a value.
+// withoutValues returns the reason why an object is invalid after its variables were replaced. If the error
+// quotes a text that the manifest lacks, that comes from a value, which may be secret. A general reason replaces it.
 func withoutValues(err error, manifest map[string]any) string {
 	const general = "it is not a Kubernetes object"
 	known, ok := errors.AsType[*object.Error](err)
 	if !ok {
 		return general
 	}
+
 	for _, quoted := range quotedPart.FindAllString(known.Err.Error(), -1) {
-		if text, err := strconv.Unquote(quoted); err != nil || !mentions(manifest, text) {
+		if text, err := strconv.Unquote(quoted); err != nil || !containsText(manifest, text) {
 			return general
 		}
 	}

@@ -29,6 +29,7 @@ func newSelector(target Target) (*selector, error) {
 	if err != nil {
 		return nil, fmt.Errorf("target: %w", err)
 	}
+
 	out := &selector{target: target, regex: regex}
 	out.labels, err = labels.Parse(target.LabelSelector)
 	if err != nil {
@@ -59,6 +60,8 @@ func kustomizeID(manifest object.Manifest) resid.ResId {
 	})
 }
 
+// effectiveID gives an ID the namespace with which kustomize compares it. The scope comes first, because a
+// cluster-scoped object is not in "default", and kustomize ignores any namespace in its manifest.
 func effectiveID(id resid.ResId) resid.ResId {
 	switch {
 	case object.BuiltinScope(object.ID{Group: id.Group, Kind: id.Kind}.GroupKind()) == object.ClusterScoped:
@@ -80,7 +83,8 @@ func (s *selector) String() string {
 	var parts []string
 	for _, field := range []struct{ name, value string }{
 		{"group", s.target.Group}, {"version", s.target.Version}, {"kind", s.target.Kind}, {"name", s.target.Name},
-		{"namespace", s.target.Namespace}, {"label_selector", s.target.LabelSelector}, {"annotation_selector", s.target.AnnotationSelector},
+		{"namespace", s.target.Namespace},
+		{"label_selector", s.target.LabelSelector}, {"annotation_selector", s.target.AnnotationSelector},
 	} {
 		if field.value != "" {
 			parts = append(parts, fmt.Sprintf("%s = %q", field.name, field.value))
@@ -92,12 +96,12 @@ func (s *selector) String() string {
 	return "the target " + strings.Join(parts, ", ")
 }
 
-// similar lists some objects that the patch may be intended for: those of the same kind or, if
-// there are none, those with the same name.
-func similar(items []*item, kind, name string) string {
+// similarObjectsRemark returns the end of the error for a patch that matches nothing. It lists some objects that the
+// patch may be intended for: those of the same kind or, if there are none, those with the same name.
+func similarObjectsRemark(items []*item, kind, name string) string {
 	var sameKind, sameName []string
 	for _, item := range items {
-		if item.gone {
+		if item.deleted {
 			continue
 		}
 		id := item.ID()
@@ -108,6 +112,7 @@ func similar(items []*item, kind, name string) string {
 			sameName = append(sameName, id.String())
 		}
 	}
+
 	names := sameKind
 	if len(names) == 0 {
 		names = sameName

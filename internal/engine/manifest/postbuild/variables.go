@@ -10,7 +10,7 @@ import (
 	"github.com/fluxcd/pkg/envsubst/parse"
 )
 
-// errMalformed replaces the error of the library.
+// errMalformed means that Flux's library has failed for a text. [malformedError] words the message for the user.
 var errMalformed = errors.New("malformed")
 
 // uses are the variables in a text, by name. The value is true if the variable must be defined,
@@ -31,7 +31,8 @@ func (u uses) undefined(values map[string]string) []string {
 	return names
 }
 
-// addFields adds the variables in all keys and strings of a value. It reports whether all are well-formed.
+// addFields adds the variables in all keys and strings of a value. It reports whether all are well-formed, and
+// stops at the first text that is not.
 func (u uses) addFields(value any) bool {
 	switch v := value.(type) {
 	case map[string]any:
@@ -63,6 +64,8 @@ func usesOf(text string) (found uses, err error) {
 			err = errMalformed
 		}
 	}()
+
+	// The parser would stop at a NUL character, so it gets each part on its own.
 	found = uses{}
 	for part := range strings.SplitSeq(text, endOfText) {
 		tree, err := parse.Parse(part)
@@ -74,6 +77,8 @@ func usesOf(text string) (found uses, err error) {
 	return found, nil
 }
 
+// add adds the variables of a parsed text, also nested ones, as in ${A:-${B}}. A FuncNode is one ${…}:
+// Param is the variable, and Name is the operator.
 func (u uses) add(node parse.Node) {
 	switch node := node.(type) {
 	case *parse.ListNode:
@@ -88,9 +93,10 @@ func (u uses) add(node parse.Node) {
 	}
 }
 
-// hasDefault reports whether a function works without a value, such as ${A:-x}. [checkShellForms] judges ${A:?x}.
-func hasDefault(function string) bool {
-	return function != "" && strings.Trim(function, ":-+=?") == "" && function != ":"
+// hasDefault reports whether an operator works without a value, as ":-" does in ${A:-x}. ${A} has no operator,
+// and ":" alone takes a substring, as in ${A:1:3}. ":?" counts, because [checkShellForms] judges ${A:?x}.
+func hasDefault(operator string) bool {
+	return operator != "" && strings.Trim(operator, ":-+=?") == "" && operator != ":"
 }
 
 // undefinedError returns the error for variables without a value. It names a field for each.
@@ -104,18 +110,19 @@ func undefinedError(content map[string]any, names []string, opts Options) error 
 	}
 	return fmt.Errorf("no value for %s. Set it in substitute, or add a default with ${%[2]s:-default}, or an empty one with ${%[2]s:-}. "+
 		"To keep the text ${%[2]s} itself, write $${%[2]s}. To keep all variables of the object, annotate it with %s/%s: \"true\"",
-		strings.Join(places, ", "), names[0], opts.AnnotationPrefix, ownSubstitute)
+		strings.Join(places, ", "), names[0], opts.AnnotationPrefix, disableAnnotation)
 }
 
+// usesName reports whether a text is well-formed, and uses the variable with a name.
 func usesName(text, name string) bool {
 	found, err := usesOf(text)
 	_, ok := found[name]
 	return err == nil && ok
 }
 
-// malformed returns the error for an object with a "${" that does not begin a variable. It names
+// malformedError returns the error for an object with a "${" that does not begin a variable. It names
 // the field.
-func malformed(content map[string]any, opts Options) error {
+func malformedError(content map[string]any, opts Options) error {
 	where := "the object"
 	isMalformed := func(text string) bool {
 		_, err := usesOf(text)
@@ -125,11 +132,11 @@ func malformed(content map[string]any, opts Options) error {
 		where = field
 	}
 	return fmt.Errorf("%s contains \"${\" without a valid variable. Write ${NAME}, or $${ for the text itself. To keep all variables of the object, annotate it with %s/%s: \"true\"",
-		where, opts.AnnotationPrefix, ownSubstitute)
+		where, opts.AnnotationPrefix, disableAnnotation)
 }
 
-// fieldWith returns the first field, in alphabetical order, whose name or text is wanted; empty if
-// there is none.
+// fieldWith returns the path of the first field, in alphabetical order, whose key or string is wanted, as in
+// "data.b[0].c"; empty if there is none. It only tests texts with a "$", because others have no variables.
 func fieldWith(value any, wanted func(string) bool) string {
 	switch v := value.(type) {
 	case map[string]any:
@@ -137,13 +144,13 @@ func fieldWith(value any, wanted func(string) bool) string {
 			if strings.Contains(key, "$") && wanted(key) {
 				return key
 			}
-			if found, ok := below(v[key], wanted); ok {
+			if found, ok := pathBelow(v[key], wanted); ok {
 				return key + found
 			}
 		}
 	case []any:
 		for i, item := range v {
-			if found, ok := below(item, wanted); ok {
+			if found, ok := pathBelow(item, wanted); ok {
 				return fmt.Sprintf("[%d]%s", i, found)
 			}
 		}
@@ -151,11 +158,13 @@ func fieldWith(value any, wanted func(string) bool) string {
 	return ""
 }
 
-// below returns the rest of the path to a field, beginning at a value.
-func below(value any, wanted func(string) bool) (string, bool) {
+// pathBelow continues the search of [fieldWith] in a value. It returns the rest of the path: empty for the string
+// itself, ".key…" in a map, or "[0]…" in a list.
+func pathBelow(value any, wanted func(string) bool) (string, bool) {
 	if text, ok := value.(string); ok {
 		return "", strings.Contains(text, "$") && wanted(text)
 	}
+
 	found := fieldWith(value, wanted)
 	if found != "" && !strings.HasPrefix(found, "[") {
 		found = "." + found

@@ -17,17 +17,17 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// lookedUp answers the lookups of templates and remembers the answers. Values that a template reads
+// lookupCache answers the lookups of templates and remembers the answers. Values that a template reads
 // from a Secret are secret inputs, and all renderings of an input must see the same cluster.
 //
 // One more rendering answers the lookups from memory, with placeholders. A Secret that the component
 // itself installs counts as found before it exists. Otherwise, the second plan would mask what the
 // first one showed.
-type lookedUp struct {
+type lookupCache struct {
 	mu      sync.Mutex
 	answers map[lookup.Query]answer
-	// closed means that the cluster is not asked any more. Placeholders lead to objects that do not
-	// exist.
+	// closed means that the cluster is not asked any more, so a new query finds nothing. A rendering with
+	// placeholders may look up names that derive from them, and such objects do not exist.
 	closed bool
 }
 
@@ -47,16 +47,18 @@ var secretKind = schema.GroupVersionKind{Version: "v1", Kind: "Secret"}
 func canonical(q lookup.Query) lookup.Query {
 	gvk := schema.FromAPIVersionAndKind(q.APIVersion, q.Kind)
 	if gvk == secretKind.GroupKind().WithVersion("") {
+		// Secrets only have v1. [lookupCache.addOwnSecrets] looks for their queries under that version.
 		gvk = secretKind
 	}
 	q.APIVersion = gvk.GroupVersion().String()
 	return q
 }
 
+// answer is the result of a lookup. content is nil if the object does not exist.
 type answer struct {
 	content map[string]any
 	err     error
-	// own means that the component contains the object, so that the next rendering finds it.
+	// own means that the cluster lacks this Secret, but the component contains it. So the next plan will find it.
 	own bool
 }
 
@@ -64,17 +66,19 @@ func asksForSecrets(q lookup.Query) bool {
 	return schema.FromAPIVersionAndKind(q.APIVersion, q.Kind).GroupKind() == secretKind.GroupKind()
 }
 
-// watchLookups makes the lookups of an input use the cached answers.
-func watchLookups(in *spec.Input) *lookedUp {
-	seen := &lookedUp{answers: map[lookup.Query]answer{}}
+// cacheLookups puts a new cache in front of the lookups of an input, and returns it.
+func cacheLookups(in *spec.Input) *lookupCache {
+	seen := &lookupCache{answers: map[lookup.Query]answer{}}
 	in.Lookup = seen.cached(in.Lookup)
 	return seen
 }
 
-func (l *lookedUp) cached(cluster lookup.Func) lookup.Func {
+// cached returns a lookup that asks the cluster only once for each query, and not at all after [lookupCache.close].
+func (l *lookupCache) cached(cluster lookup.Func) lookup.Func {
 	return func(q lookup.Query) (map[string]any, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
+
 		known, ok := l.answers[canonical(q)]
 		if !ok && !l.closed {
 			if len(l.answers) >= maxLookups {
@@ -83,22 +87,24 @@ func (l *lookedUp) cached(cluster lookup.Func) lookup.Func {
 			known.content, known.err = cluster.Ask(q)
 			l.answers[canonical(q)] = known
 		}
+
 		// A template may change the map that it is given.
 		return runtime.DeepCopyJSON(known.content), known.err
 	}
 }
 
 // close ends the requests to the cluster.
-func (l *lookedUp) close() {
+func (l *lookupCache) close() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.closed = true
 }
 
-// secrets returns the values that templates could read from Secrets, by a pointer for each.
-func (l *lookedUp) secrets() map[string]string {
+// secrets returns the decoded values that templates could read from Secrets, by their [pointerTo].
+func (l *lookupCache) secrets() map[string]string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	all := map[string]string{}
 	for q, found := range l.answers {
 		if !asksForSecrets(q) {
@@ -113,23 +119,26 @@ func (l *lookedUp) secrets() map[string]string {
 	return all
 }
 
-// pointerTo returns the pointer for a value of a Secret.
+// pointerTo names a value of a Secret in the style of a JSON pointer, as in "/Secret/shop/db/password".
+// So the search can treat it like a secret in the chart's values.
 func pointerTo(secret map[string]any, key string) string {
 	obj := unstructured.Unstructured{Object: secret}
 	return "/Secret/" + obj.GetNamespace() + "/" + obj.GetName() + "/" + jsonvalue.Escape(key)
 }
 
-// addOwn adds the Secrets of a rendering that its templates have looked up, but not found. The
+// addOwnSecrets adds the Secrets of a rendering that its templates have looked up, but not found. The
 // next rendering will find them. Values that derive from them must be masked now, too. Otherwise,
 // the plan after the apply would not be empty.
-func (l *lookedUp) addOwn(in spec.Input, out *spec.Output) {
+func (l *lookupCache) addOwnSecrets(in spec.Input, out *spec.Output) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	for _, manifest := range out.Manifests {
 		id := manifest.ID()
 		if id.GroupKind() != secretKind.GroupKind() {
 			continue
 		}
+
 		q := lookup.Query{
 			APIVersion: secretKind.Version,
 			Kind:       id.Kind,
@@ -144,8 +153,8 @@ func (l *lookedUp) addOwn(in spec.Input, out *spec.Output) {
 	}
 }
 
-// hasOwn reports whether [lookedUp.addOwn] has added a Secret.
-func (l *lookedUp) hasOwn() bool {
+// hasOwnSecrets reports whether [lookupCache.addOwnSecrets] has added a Secret.
+func (l *lookupCache) hasOwnSecrets() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, found := range l.answers {
@@ -156,11 +165,13 @@ func (l *lookedUp) hasOwn() bool {
 	return false
 }
 
-// hidden returns a lookup that only has the cached answers. It returns placeholders for the data of
-// Secrets, except for the values in staysReal.
-func (l *lookedUp) hidden(staysReal map[string]bool) lookup.Func {
+// withPlaceholders returns a lookup that only has the cached answers. It returns placeholders for the data of
+// Secrets, except for the values whose [pointerTo] is in staysReal.
+func (l *lookupCache) withPlaceholders(staysReal map[string]bool) lookup.Func {
 	return func(q lookup.Query) (map[string]any, error) {
 		if q.Cluster == lookup.Other {
+			// The template asks another cluster. If it has read the kubeconfig from a Secret, it now passes a
+			// placeholder, but the answer is cached under the real kubeconfig.
 			q.Kubeconfig = l.kubeconfigBehind(q.Kubeconfig)
 		}
 		l.mu.Lock()
@@ -176,8 +187,9 @@ func (l *lookedUp) hidden(staysReal map[string]bool) lookup.Func {
 	}
 }
 
-// kubeconfigBehind returns the kubeconfig that belongs to a placeholder.
-func (l *lookedUp) kubeconfigBehind(placeholder string) string {
+// kubeconfigBehind returns the kubeconfig of an earlier query that has this placeholder. Any other text is
+// returned as it is, because it may be a real kubeconfig.
+func (l *lookupCache) kubeconfigBehind(placeholder string) string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for q := range l.answers {
@@ -197,6 +209,7 @@ func secretsIn(content map[string]any) []map[string]any {
 	if !isList {
 		return []map[string]any{content}
 	}
+
 	var secrets []map[string]any
 	for _, item := range items {
 		if secret, ok := item.(map[string]any); ok {
@@ -219,7 +232,7 @@ func contentOf(secret map[string]any) map[string]string {
 	return texts
 }
 
-// hideSecret replaces the data of a Secret by placeholders.
+// hideSecret replaces the data of a Secret by placeholders, except for the values whose [pointerTo] is in staysReal.
 func hideSecret(secret map[string]any, staysReal map[string]bool) {
 	data, _ := secret["data"].(map[string]any)
 	for key, value := range data {
@@ -227,17 +240,21 @@ func hideSecret(secret map[string]any, staysReal map[string]bool) {
 			data[key] = placeholderBase64(text)
 		}
 	}
-	// kubectl keeps a copy of the manifest there.
+	// kubectl apply keeps a copy of the manifest in this annotation, with the real data.
 	unstructured.RemoveNestedField(secret, "metadata", "annotations", object.LastAppliedAnnotation)
 }
 
 // lookedUpLeaves returns the fields of objects that derive from Secrets that templates have looked
 // up.
-func (r *Renderer) lookedUpLeaves(ctx context.Context, in spec.Input, out *spec.Output, seen *lookedUp) map[object.ID][]string {
-	seen.addOwn(in, out)
-	if in.Secrets.OnlyNamesShown || len(seen.secrets()) == 0 {
-		return nil
+func (r *Renderer) lookedUpLeaves(
+	ctx context.Context, in spec.Input, out *spec.Output, lookups *lookupCache,
+) map[object.ID][]string {
+	lookups.addOwnSecrets(in, out)
+	if in.Secrets.OnlyNamesShown || len(lookups.secrets()) == 0 {
+		return nil // Nobody will see the fields of this output, or no template has read a Secret.
 	}
-	hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: in.Values, lookups: seen}
-	return hidden.differing(ctx)
+
+	// The values stay real here. Only the lookups get placeholders.
+	search := &placeholderSearch{renderer: &r.plain, in: in, out: out, withPlaceholders: in.Values, lookups: lookups}
+	return search.findSecretFields(ctx)
 }

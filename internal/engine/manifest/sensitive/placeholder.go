@@ -41,7 +41,7 @@ func Placeholder(value any) any {
 // otherDigits replaces the digits of a number. It keeps the length and the sign.
 func otherDigits(number string) string {
 	if number == "2" {
-		// Many templates check whether a number is greater than one.
+		// It would become 1, but many templates check whether a number is greater than one.
 		return "3"
 	}
 	return strings.Map(func(r rune) rune {
@@ -61,21 +61,23 @@ func otherNumber(v int64) int64 {
 func otherFraction(v float64) float64 {
 	text, err := json.Marshal(v)
 	if err != nil {
-		return 0 // no number
+		return 0 // NaN and infinity have no digits.
 	}
 	other, _ := strconv.ParseFloat(otherDigits(string(text)), 64)
 	return other
 }
 
-// switches are texts that a template may interpret as a boolean. They do not change.
-var switches = []string{"true", "false", "null", "yes", "no", "on", "off"}
+// booleanWords are texts that a template may interpret as a boolean. They do not change.
+var booleanWords = []string{"true", "false", "null", "yes", "no", "on", "off"}
 
 // placeholderDocument replaces the leaves of a JSON or YAML document, so that a template can still
 // parse it. It replaces any other text as a whole.
 func placeholderDocument(text string) string {
-	if slices.Contains(switches, strings.ToLower(text)) {
+	if slices.Contains(booleanWords, strings.ToLower(text)) {
 		return text
 	}
+
+	// Most secrets look like neither format, and are not parsed.
 	trimmed := strings.TrimSpace(text)
 	isJSON := strings.HasPrefix(trimmed, "{") || strings.HasPrefix(trimmed, "[")
 	mayBeDocument := isJSON ||
@@ -85,8 +87,11 @@ func placeholderDocument(text string) string {
 	}
 	value, err := object.DecodeValue([]byte(text))
 	if err != nil || !isCollection(value) {
+		// It only resembles a document, as a password that begins with "{" does.
 		return placeholderText(text)
 	}
+
+	// The placeholder has the same format, because a template may read it with fromJson.
 	hidden := Placeholder(value)
 	encoded, err := json.Marshal(hidden)
 	if err == nil && !isJSON {
@@ -106,7 +111,7 @@ func isCollection(value any) bool {
 	return false
 }
 
-// placeholderBase64 replaces the content of a text in base64.
+// placeholderBase64 replaces the content of a text in base64, so that a template can still decode it.
 func placeholderBase64(text string) string {
 	raw, err := base64.StdEncoding.DecodeString(text)
 	if err != nil {
@@ -118,29 +123,33 @@ func placeholderBase64(text string) string {
 var (
 	// signs matches the characters between the letters and digits of a line.
 	signs = regexp.MustCompile(`[\x00-\x09\x0b\x0c\x0e-/:-@\[-\x60{-\x7f]+`)
-	// joint matches signs at which templates often split a text, such as those of addresses, paths,
+	// separators matches signs at which templates often split a text, such as those of addresses, paths,
 	// lists and options.
-	joint = regexp.MustCompile(`^(?:[-._:/@,;=&?+#%| ]|://[:/]?|::|/\?|\.\.?/|\*\.|[,;:] | = | ?--?)$`)
-	// schedule and versions match texts in which every sign has a meaning.
-	schedule = regexp.MustCompile(`^[*0-9][-*/,0-9]*(?: [*?0-9A-Z][-*/,#0-9A-Z]*){4,6}$`)
-	versions = regexp.MustCompile(`^(?:(?:, ?| )?[~^<>=]{0,2} ?v?[0-9]+(?:\.[-+0-9A-Za-z*]+)+)+$`)
-	// padded matches base64 that ends with its padding.
-	padded = regexp.MustCompile(`^[-+/_0-9A-Za-z]+==?$`)
+	separators = regexp.MustCompile(`^(?:[-._:/@,;=&?+#%| ]|://[:/]?|::|/\?|\.\.?/|\*\.|[,;:] | = | ?--?)$`)
+	// cronSchedule and versions match texts in which every sign has a meaning.
+	cronSchedule = regexp.MustCompile(`^[*0-9][-*/,0-9]*(?: [*?0-9A-Z][-*/,#0-9A-Z]*){4,6}$`)
+	versions     = regexp.MustCompile(`^(?:(?:, ?| )?[~^<>=]{0,2} ?v?[0-9]+(?:\.[-+0-9A-Za-z*]+)+)+$`)
+	// paddedBase64 matches base64 that ends with its padding.
+	paddedBase64 = regexp.MustCompile(`^[-+/_0-9A-Za-z]+==?$`)
 )
 
 // placeholderText replaces every character, except newlines and the signs by which templates and
 // schemas recognise the format of a text.
 func placeholderText(text string) string {
-	if padded.MatchString(text) {
+	if paddedBase64.MatchString(text) {
+		// The result stays valid base64.
 		core := strings.TrimRight(text, "=")
 		return strings.Map(otherCharacter, core) + text[len(core):]
 	}
-	meaningful := schedule.MatchString(text) || versions.MatchString(text)
+
+	// A cron schedule or a range of versions keeps all its signs.
+	meaningful := cronSchedule.MatchString(text) || versions.MatchString(text)
 	var out strings.Builder
 	written := 0
 	for _, at := range signs.FindAllStringIndex(text, -1) {
 		found := text[at[0]:at[1]]
-		isSeparator := found != text && joint.MatchString(found)
+		// A secret that is nothing but a sign, such as "-", must change all the same.
+		isSeparator := found != text && separators.MatchString(found)
 		if meaningful || isSeparator {
 			out.WriteString(strings.Map(otherCharacter, text[written:at[0]]) + found)
 			written = at[1]
@@ -165,16 +174,18 @@ func otherCharacter(r rune) rune {
 	case (r >= 'a' && r < 'z') || (r >= 'A' && r < 'Z'):
 		return r + 1
 	case r == utf8.RuneError:
+		// A byte of binary data is replaced by one byte. The next case would make it three, so this one comes first.
 		return '?'
 	case r > unicode.MaxASCII:
 		// A neighbour that takes as many bytes. The nearest may be the same letter in other case.
 		return r ^ 2
 	}
-	if at := strings.IndexRune(exchanged, r); at >= 0 {
-		return rune(exchanged[at^1])
+
+	if at := strings.IndexRune(signPairs, r); at >= 0 {
+		return rune(signPairs[at^1]) // This is the other sign of the pair.
 	}
 	return '$'
 }
 
-// exchanged contains pairs of signs, each of which replaces the other.
-const exchanged = "+/-_ \t$~"
+// signPairs contains pairs of signs, each of which replaces the other.
+const signPairs = "+/-_ \t$~"

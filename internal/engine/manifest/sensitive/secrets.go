@@ -11,17 +11,26 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// secretLeaves returns the fields of objects that derive from secret values, for each alternative.
-// They are the fields that differ in the rendering of the alternative.
+// secretLeaves returns the JSON pointers of the fields that derive from secret values. An alternative is the input
+// with placeholders for all secret values, or only for the write-only ones. Each gets an entry in found,
+// with the fields that differ in its rendering. problems are about objects whose names contain a secret.
 func (r *Renderer) secretLeaves(
 	ctx context.Context, in spec.Input, out *spec.Output,
 ) (found []map[object.ID][]string, problems []error) {
 	for i, alternative := range in.Secrets.Alternatives {
-		hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: alternative.Values, variant: spec.VariantAt(i)}
-		found = append(found, hidden.differing(ctx))
-		if hidden.variant == spec.WithoutSecrets {
-			problems = hidden.secretNames()
-			out.Notes = append(out.Notes, hidden.notes()...)
+		search := &placeholderSearch{
+			renderer:         &r.plain,
+			in:               in,
+			out:              out,
+			withPlaceholders: alternative.Values,
+			variant:          spec.VariantAt(i),
+		}
+		found = append(found, search.findSecretFields(ctx))
+
+		// This alternative replaces all secret values, so the other one would only repeat its errors and notes.
+		if search.variant == spec.WithoutSecrets {
+			problems = search.secretNameErrors()
+			out.Notes = append(out.Notes, search.notes()...)
 		}
 	}
 	return found, problems
@@ -32,18 +41,22 @@ func decryptedLeaves(in spec.Input, out *spec.Output) map[object.ID][]string {
 	if len(in.Secrets.Decrypted) == 0 {
 		return nil
 	}
+
 	found := map[object.ID][]string{}
 	secrets := redact.New(in.Secrets.Decrypted)
 	for _, manifest := range out.All() {
-		if pointers := holding(manifest.Object.Object, "", secrets); len(pointers) > 0 {
+		if pointers := pointersToSecrets(manifest.Object.Object, "", secrets); len(pointers) > 0 {
 			found[manifest.ID()] = pointers
 		}
 	}
 	return found
 }
 
-// holding returns the pointers to leaves that contain a secret text, and to maps with such a key.
-func holding(value any, at string, secrets *redact.Redactor) []string {
+// pointersToSecrets returns the JSON pointers to the leaves that contain a secret text. at is the pointer of value.
+// If a key contains one, the whole map counts, because a key cannot be masked on its own.
+//
+// It omits what identifies an object and so cannot be masked: its root, metadata, apiVersion, kind, name and namespace.
+func pointersToSecrets(value any, at string, secrets *redact.Redactor) []string {
 	switch v := value.(type) {
 	case map[string]any:
 		var found []string
@@ -51,18 +64,19 @@ func holding(value any, at string, secrets *redact.Redactor) []string {
 			if secrets.HoldsPart(key) && !spec.IsIdentity(at) {
 				return []string{at}
 			}
-			found = append(found, holding(item, at+"/"+jsonvalue.Escape(key), secrets)...)
+			found = append(found, pointersToSecrets(item, at+"/"+jsonvalue.Escape(key), secrets)...)
 		}
 		return found
 	case []any:
 		var found []string
 		for i, item := range v {
-			found = append(found, holding(item, at+"/"+strconv.Itoa(i), secrets)...)
+			found = append(found, pointersToSecrets(item, at+"/"+strconv.Itoa(i), secrets)...)
 		}
 		return found
 	case nil, bool:
-		return nil
+		return nil // They are never masked.
 	}
+
 	if secrets.Holds(fmt.Sprint(value)) && !spec.IsIdentity(at) {
 		return []string{at}
 	}

@@ -4,6 +4,9 @@
 //
 // The keys of the caller stay in memory. The package only uses keys from the environment if [Keys]
 // allow it. No error contains a decrypted value or a key.
+//
+// SOPS adds the libraries of four clouds, which are 41 MiB of the binary. It is used all the same, because its
+// own code decides what is encrypted and what the checksum covers, and cloud keys are part of that.
 package decrypt
 
 import (
@@ -18,9 +21,6 @@ import (
 )
 
 // Decrypted is a source in clear text.
-//
-// SOPS adds the libraries of four clouds, which are 41 MiB of the binary. Its own code decides what
-// is encrypted and what the checksum covers, and cloud keys are part of that.
 type Decrypted struct {
 	// FS contains the decrypted files in place of the encrypted ones. It reads all other files from
 	// the source when they are needed.
@@ -49,8 +49,11 @@ func Files(ctx context.Context, source fs.FS, keys Keys) (*Decrypted, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	silenceLibrary()
-	results := parallel.Collect(ctx, concurrency, names, func(name string) result { return decryptFile(ctx, source, name, ring) })
+	results := parallel.Collect(ctx, concurrency, names, func(name string) fileResult {
+		return decryptFile(ctx, source, name, ring)
+	})
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -65,6 +68,7 @@ func filesOf(source fs.FS) ([]string, error) {
 			return err
 		}
 		if !entry.Type().IsRegular() {
+			// Stat follows a link. Skip one that is broken, or that leads to anything but a file.
 			if info, err := fs.Stat(source, name); err != nil || !info.Mode().IsRegular() {
 				return nil //nolint:nilerr // The reader of this file reports the error.
 			}
@@ -75,27 +79,31 @@ func filesOf(source fs.FS) ([]string, error) {
 	return names, err
 }
 
-// result is what the decryption of one file returns. It is empty if the file is not encrypted.
-type result struct {
+// fileResult is what the decryption of one file returns. It is empty if the file is not encrypted.
+type fileResult struct {
 	encrypted bool
 	clear     []byte
 	values    []string
 	err       error
 }
 
-func decryptFile(ctx context.Context, source fs.FS, name string, ring *keyring) result {
+// decryptFile reads a file, and decrypts it if it is encrypted. The result is empty if ctx has ended.
+func decryptFile(ctx context.Context, source fs.FS, name string, ring *keyring) fileResult {
 	if ctx.Err() != nil {
-		return result{}
+		return fileResult{}
 	}
 	text, err := fs.ReadFile(source, name)
 	if err != nil {
-		return result{err: &object.Error{Origin: object.Origin{File: name}, Err: err}}
+		return fileResult{err: &object.Error{Origin: object.Origin{File: name}, Err: err}}
 	}
+
 	format, err := recognise(name, text)
 	if err == nil && format == nil {
-		return result{}
+		return fileResult{} // The file is not encrypted.
 	}
-	out := result{encrypted: true}
+
+	// An error of recognise means that the file is encrypted, but damaged or named like another format.
+	out := fileResult{encrypted: true}
 	if err == nil {
 		out.clear, out.values, err = format.decrypt(text, &client{ctx: ctx, ring: ring})
 	}
@@ -105,7 +113,9 @@ func decryptFile(ctx context.Context, source fs.FS, name string, ring *keyring) 
 	return out
 }
 
-func collect(source fs.FS, names []string, results []result) (*Decrypted, error) {
+// collect lays the decrypted files over the source, or returns the errors of all files. results has an entry
+// for each name.
+func collect(source fs.FS, names []string, results []fileResult) (*Decrypted, error) {
 	out := &Decrypted{}
 	files := map[string][]byte{}
 	var problems []error
@@ -122,6 +132,7 @@ func collect(source fs.FS, names []string, results []result) (*Decrypted, error)
 	if len(problems) > 0 {
 		return nil, errors.Join(problems...)
 	}
+
 	slices.Sort(out.Files)
 	slices.Sort(out.Values)
 	out.Values = slices.Compact(out.Values)

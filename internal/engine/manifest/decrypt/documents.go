@@ -18,7 +18,7 @@ func documentsOf(text []byte) [][]byte {
 	var documents [][]byte
 	start := 0
 	for _, at := range separator.FindAllIndex(text, -1) {
-		if at[0] > start {
+		if at[0] > start { // No document comes before a separator in the first line.
 			documents = append(documents, text[start:at[0]])
 			start = at[0]
 		}
@@ -31,13 +31,15 @@ func metadataOf(document []byte) (*yaml.Node, error) {
 	var root yaml.Node
 	if err := yaml.NewDecoder(bytes.NewReader(document)).Decode(&root); err != nil {
 		if errors.Is(err, io.EOF) {
-			return nil, nil
+			return nil, nil // The document is empty.
 		}
 		return nil, err
 	}
 	if len(root.Content) != 1 {
 		return nil, nil
 	}
+
+	// A chart may have values called "sops", too. Only a map with a field such as "mac" is the metadata.
 	metadata := field(root.Content[0], "sops")
 	for _, name := range metadataFields {
 		if field(metadata, name) != nil {
@@ -52,6 +54,7 @@ func field(node *yaml.Node, name string) *yaml.Node {
 	if node == nil || node.Kind != yaml.MappingNode {
 		return nil
 	}
+	// Content has keys and values in turn.
 	for i := 0; i+1 < len(node.Content); i += 2 {
 		if node.Content[i].Value == name {
 			return node.Content[i+1]
@@ -60,10 +63,10 @@ func field(node *yaml.Node, name string) *yaml.Node {
 	return nil
 }
 
-// encryptedAlone reports whether the documents of a file were encrypted one by one and combined later, so that
+// encryptedSeparately reports whether the documents of a file were encrypted one by one and combined later, so that
 // each is decrypted on its own. SOPS itself gives all documents of a file the same checksum.
-func encryptedAlone(documents [][]byte) (bool, error) {
-	var seen []string
+func encryptedSeparately(documents [][]byte) (bool, error) {
+	var checksums []string
 	for _, document := range documents {
 		metadata, err := metadataOf(document)
 		if err != nil {
@@ -73,28 +76,31 @@ func encryptedAlone(documents [][]byte) (bool, error) {
 		if value := field(metadata, "mac"); value != nil {
 			mac = value.Value
 		}
-		if metadata != nil || holdsSomething(document) {
-			seen = append(seen, mac)
+		// A document in clear text counts with an empty checksum, so that it differs from the encrypted ones.
+		// One with only comments does not count.
+		if metadata != nil || hasContent(document) {
+			checksums = append(checksums, mac)
 		}
 	}
-	for _, mac := range seen {
-		if mac != seen[0] {
+
+	for _, mac := range checksums {
+		if mac != checksums[0] {
 			return true, nil
 		}
 	}
 	return false, nil
 }
 
-// holdsSomething reports whether a document contains more than comments.
-func holdsSomething(document []byte) bool {
+// hasContent reports whether a document contains more than comments.
+func hasContent(document []byte) bool {
 	var root yaml.Node
 	err := yaml.NewDecoder(bytes.NewReader(document)).Decode(&root)
 	return err == nil && len(root.Content) > 0 && root.Content[0].ShortTag() != "!!null"
 }
 
-// withoutAliases returns an error if a text contains aliases. SOPS writes none, and its library
+// refuseAliases returns an error if a text contains aliases. SOPS writes none, and its library
 // would follow them without end or multiply them.
-func withoutAliases(text []byte) error {
+func refuseAliases(text []byte) error {
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	for {
 		var root yaml.Node
@@ -103,10 +109,11 @@ func withoutAliases(text []byte) error {
 			return nil
 		}
 		if err != nil {
-			return unreadable("YAML", err)
+			return unreadableError("YAML", err)
 		}
 		if alias := firstAlias(&root); alias != nil {
-			return fmt.Errorf("line %d: the file is encrypted with SOPS, but contains a YAML alias, which SOPS never writes. Encrypt it again", alias.Line)
+			return fmt.Errorf("line %d: the file is encrypted with SOPS, but contains a YAML alias, which SOPS never writes. Encrypt it again",
+				alias.Line)
 		}
 	}
 }

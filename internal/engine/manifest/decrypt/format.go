@@ -46,6 +46,7 @@ var (
 		store:     func(c *config.StoresConfig) sops.Store { return storesini.NewStore(&c.INI) },
 		encrypted: encryptedINI,
 	}
+	// SOPS wraps any other file in JSON.
 	binaryFormat = &format{
 		name:      "binary",
 		store:     func(c *config.StoresConfig) sops.Store { return storesjson.NewBinaryStore(&c.JSONBinary) },
@@ -68,24 +69,29 @@ func formatOf(name string) *format {
 	return binaryFormat
 }
 
-// recognise returns the format of an encrypted file; nil if the file is not encrypted. It returns
-// an error if the name of the file stands for another format. SOPS could not read such a file, and
-// its encrypted text would reach the cluster.
+// recognise returns the format of an encrypted file; nil if the file is not encrypted. It returns an error if the
+// file is damaged, or if its name stands for binary data although it is encrypted in another format.
+// SOPS could not read such a file, and its encrypted text would reach the cluster.
 func recognise(name string, text []byte) (*format, error) {
 	if !mayBeEncrypted(text) {
 		return nil, nil
 	}
-	own := formatOf(name)
-	if found, err := own.encrypted(text); found || err != nil {
-		return own, err
+
+	byName := formatOf(name)
+	if found, err := byName.encrypted(text); found || err != nil {
+		return byName, err
 	}
-	if own != binaryFormat {
+
+	// A name such as secret.yaml.enc stands for binary data, although the file may have been encrypted as YAML.
+	// Files with a known extension are taken for what their name says.
+	if byName != binaryFormat {
 		return nil, nil
 	}
 	for _, other := range []*format{yamlFormat, dotenvFormat, iniFormat} {
 		if found, err := other.encrypted(text); found && err == nil {
 			return nil, fmt.Errorf("the file is encrypted with SOPS as %s, but its extension %q stands for %s. "+
-				"Use the extension of its format (.yaml, .json, .env, .ini), or encrypt it as %[3]s", other.name, path.Ext(name), own.name)
+				"Use the extension of its format (.yaml, .json, .env, .ini), or encrypt it as %[3]s",
+				other.name, path.Ext(name), byName.name)
 		}
 	}
 	return nil, nil
@@ -94,9 +100,11 @@ func recognise(name string, text []byte) (*format, error) {
 // mayBeEncrypted looks for words that every encrypted file contains, so that other files are not
 // parsed.
 func mayBeEncrypted(text []byte) bool {
-	return bytes.Contains(text, []byte("sops")) && (bytes.Contains(text, []byte("lastmodified")) || bytes.Contains(text, []byte("mac")))
+	return bytes.Contains(text, []byte("sops")) &&
+		(bytes.Contains(text, []byte("lastmodified")) || bytes.Contains(text, []byte("mac")))
 }
 
+// These match parts of the metadata of SOPS in a text that is not parsed.
 var (
 	yamlMark   = regexp.MustCompile(`(?m)^["']?sops["']?\s*:`)
 	jsonMark   = regexp.MustCompile(`"sops"\s*:\s*\{`)
@@ -110,21 +118,22 @@ var (
 // name. For example, a chart may have values called "sops".
 var metadataFields = []string{"mac", "lastmodified"}
 
+// matches returns a function for [format.encrypted] that only looks for a pattern.
 func matches(mark *regexp.Regexp) func([]byte) (bool, error) {
 	return func(text []byte) (bool, error) { return mark.Match(text), nil }
 }
 
 func encryptedINI(text []byte) (bool, error) { return iniMark.Match(text) && iniMAC.Match(text), nil }
 
-// encryptedYAML looks at every document. A template that is not valid YAML does not count as
-// encrypted, unless it has metadata in the place where SOPS writes it.
+// encryptedYAML reports whether any document has the metadata of SOPS. Invalid YAML, such as a template, does not
+// count as encrypted. But with a top-level "sops" and an encrypted checksum, it is a damaged file, and an error.
 func encryptedYAML(text []byte) (bool, error) {
 	found := false
 	for _, document := range documentsOf(text) {
 		metadata, err := metadataOf(document)
 		if err != nil {
 			if yamlMark.Match(text) && macMark.Match(text) {
-				return true, unreadable("YAML", err)
+				return true, unreadableError("YAML", err)
 			}
 			return false, nil
 		}
@@ -133,17 +142,19 @@ func encryptedYAML(text []byte) (bool, error) {
 	return found, nil
 }
 
+// encryptedJSON reports whether a text is a JSON object with the metadata of SOPS under the key "sops".
 func encryptedJSON(text []byte) (bool, error) {
 	var content struct {
 		SOPS json.RawMessage `json:"sops"`
 	}
 	if !json.Valid(text) {
-		// Not an envelope of SOPS, unless it looks like one that was damaged.
+		// Invalid JSON is some other file, unless it looks like a file of SOPS that was damaged.
 		if bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")) && jsonMark.Match(text) && macMark.Match(text) {
 			return true, errors.New("the file is encrypted with SOPS, but is not valid JSON. Restore it, or encrypt it again")
 		}
 		return false, nil
 	}
+
 	if err := json.Unmarshal(text, &content); err != nil {
 		return false, nil //nolint:nilerr // A list or a scalar: SOPS writes objects only.
 	}

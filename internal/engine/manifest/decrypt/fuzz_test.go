@@ -33,7 +33,7 @@ func FuzzDecrypt(f *testing.F) {
 		}
 		source := sourceOf(map[string][]byte{name: text})
 		found := decryptFile(t.Context(), source, name, ring)
-		out, err := collect(source, []string{name}, []result{found})
+		out, err := collect(source, []string{name}, []fileResult{found})
 		if err != nil {
 			if out != nil || !strings.HasPrefix(err.Error(), name+": ") {
 				t.Fatalf("got %v, %v", out, err)

@@ -48,17 +48,20 @@ func KeysOf(files map[string][]byte) (Keys, error) {
 			problems = append(problems, fmt.Errorf("entry %q: %w", name, err))
 		}
 	}
+
 	if len(problems) > 0 {
 		return Keys{}, errors.Join(problems...)
 	}
 	if len(keys.Age)+len(keys.PGP) == 0 {
-		return Keys{}, fmt.Errorf("the Secret has no entry *%s with an age key, and no entry *%s with a PGP key%s", ageEnding, pgpEnding, others(files))
+		return Keys{}, fmt.Errorf("the Secret has no entry *%s with an age key, and no entry *%s with a PGP key%s",
+			ageEnding, pgpEnding, entriesRemark(files))
 	}
 	return keys, nil
 }
 
-// others lists the entries of a Secret without keys.
-func others(files map[string][]byte) string {
+// entriesRemark returns the end of the error for a Secret without keys. It names the entries that the Secret has
+// instead.
+func entriesRemark(files map[string][]byte) string {
 	if len(files) == 0 {
 		return ". It is empty"
 	}
@@ -96,6 +99,7 @@ func (k Keys) ring() (*keyring, error) {
 // ageIdentities parses one file of identities. The error of the library would quote an unknown
 // line, which may be a key with a typing error.
 func ageIdentities(text string) ([]age.Identity, error) {
+	// The library accepts no indented lines, as a heredoc has them.
 	var clean []string
 	for line := range strings.Lines(text) {
 		clean = append(clean, strings.TrimSpace(line))
@@ -104,14 +108,15 @@ func ageIdentities(text string) ([]age.Identity, error) {
 	if err == nil {
 		return identities, nil
 	}
+
 	if line := linePattern.FindString(err.Error()); line != "" {
 		return nil, fmt.Errorf("%s is neither an age identity (AGE-SECRET-KEY-1…) nor a comment", line)
 	}
 	return nil, errors.New("the value contains no age identity (AGE-SECRET-KEY-1…)")
 }
 
-// given lists the public parts of the keys, for a message.
-func (k *keyring) given() []string {
+// publicNames lists the public parts of the keys, for a message.
+func (k *keyring) publicNames() []string {
 	var names []string
 	for _, identity := range k.age {
 		switch identity := identity.(type) {

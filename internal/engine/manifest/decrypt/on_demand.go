@@ -13,6 +13,7 @@ func OnDemand(ctx context.Context, source fs.FS, keys Keys) fs.FS {
 		if err != nil || !mayBeEncrypted(text) {
 			return text, err
 		}
+
 		ring, err := keys.ring()
 		if err != nil {
 			return nil, err
@@ -21,10 +22,11 @@ func OnDemand(ctx context.Context, source fs.FS, keys Keys) fs.FS {
 		if found := decryptFile(ctx, source, name, ring); found.encrypted {
 			return found.clear, found.err
 		}
-		return text, nil
+		return text, nil // The file only mentions SOPS, as the values of a chart may.
 	}}
 }
 
+// onDemand is a source whose ReadFile decrypts. Open still returns the encrypted file.
 type onDemand struct {
 	fs.FS
 	read func(name string) ([]byte, error)

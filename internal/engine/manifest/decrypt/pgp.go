@@ -19,27 +19,31 @@ const largestDataKey = 1024
 func pgpKeys(text string) (entities openpgp.EntityList, err error) {
 	defer func() {
 		if recover() != nil {
+			// The library has panicked.
 			entities = nil
 			err = errors.New("the value is not an armored PGP key")
 		}
 	}()
+
 	entities, err = openpgp.ReadArmoredKeyRing(strings.NewReader(text))
 	if err != nil {
 		return nil, errors.New("the value is not an armored PGP key (gpg --armor --export-secret-keys)")
 	}
+
 	var problems []error
 	for _, entity := range entities {
-		if err := usable(entity); err != nil {
+		if err := checkUsable(entity); err != nil {
 			problems = append(problems, err)
 		}
 	}
 	return entities, errors.Join(problems...)
 }
 
-// usable returns an error for a public key, and for a key with a passphrase.
-func usable(entity *openpgp.Entity) error {
+// checkUsable returns an error for a public key, and for a key with a passphrase.
+func checkUsable(entity *openpgp.Entity) error {
 	private := false
 	locked := false
+	// A dummy has no secret to unlock. gpg --export-secret-subkeys writes one in place of the primary key.
 	if key := entity.PrivateKey; key != nil {
 		private = true
 		locked = key.Encrypted && !key.Dummy()
@@ -50,11 +54,14 @@ func usable(entity *openpgp.Entity) error {
 			locked = locked || (key.Encrypted && !key.Dummy())
 		}
 	}
+
 	switch {
 	case !private:
-		return fmt.Errorf("%s is a public key, but decryption requires the private key (gpg --armor --export-secret-keys)", fingerprint(entity))
+		return fmt.Errorf("%s is a public key, but decryption requires the private key (gpg --armor --export-secret-keys)",
+			fingerprint(entity))
 	case locked:
-		return fmt.Errorf("%s has a passphrase, which the provider cannot enter. Export the key without a passphrase", fingerprint(entity))
+		return fmt.Errorf("%s has a passphrase, which the provider cannot enter. Export the key without a passphrase",
+			fingerprint(entity))
 	}
 	return nil
 }

@@ -41,34 +41,44 @@ type client struct {
 	// ctx is a field, because the library does not pass a context.
 	ctx  context.Context
 	ring *keyring
-	// refusals are the errors of key services.
+	// refusals say why key services, such as AWS KMS or Vault, gave no key. They go into the error for the user.
 	refusals []string
 }
 
 var _ keyservice.KeyServiceClient = (*client)(nil)
 
-// Decrypt implements [keyservice.KeyServiceClient].
-func (c *client) Decrypt(_ context.Context, request *keyservice.DecryptRequest, _ ...grpc.CallOption) (*keyservice.DecryptResponse, error) {
-	dataKey, err := c.inMemory(request)
+// Decrypt implements [keyservice.KeyServiceClient]. SOPS calls it for the recipients of a file, to get the data key
+// with which the file's values are encrypted.
+func (c *client) Decrypt(
+	_ context.Context, request *keyservice.DecryptRequest, _ ...grpc.CallOption,
+) (*keyservice.DecryptResponse, error) {
+	dataKey, err := c.decryptInMemory(request)
 	if err == nil {
 		return &keyservice.DecryptResponse{Plaintext: dataKey}, nil
 	}
+
+	// No configured key fits. Those of the environment need environment = true in the decryption block.
 	if !c.ring.environment {
 		return nil, err
 	}
-	if err := checkPlace(request); err != nil {
+	if err := checkServiceAddress(request); err != nil {
+		// The file names a server that must not get the user's credentials.
 		c.refusals = append(c.refusals, err.Error())
 		return nil, err
 	}
-	return c.inEnvironment(request)
+	return c.decryptWithEnvironment(request)
 }
 
 // Encrypt implements [keyservice.KeyServiceClient].
-func (c *client) Encrypt(context.Context, *keyservice.EncryptRequest, ...grpc.CallOption) (*keyservice.EncryptResponse, error) {
+func (c *client) Encrypt(
+	context.Context, *keyservice.EncryptRequest, ...grpc.CallOption,
+) (*keyservice.EncryptResponse, error) {
 	return nil, errors.New("this service only decrypts")
 }
 
-func (c *client) inMemory(request *keyservice.DecryptRequest) ([]byte, error) {
+// decryptInMemory decrypts a data key with the configured age or PGP keys. It returns errNoKey if there is none of
+// that kind.
+func (c *client) decryptInMemory(request *keyservice.DecryptRequest) ([]byte, error) {
 	switch request.GetKey().GetKeyType().(type) {
 	case *keyservice.Key_AgeKey:
 		if len(c.ring.age) > 0 {
@@ -90,9 +100,9 @@ func decryptAge(identities []age.Identity, ciphertext []byte) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(reader, largestDataKey))
 }
 
-// inEnvironment lets SOPS find the key. SOPS cannot be interrupted: if ctx ends, the call
+// decryptWithEnvironment lets SOPS find the key. SOPS cannot be interrupted: if ctx ends, the call
 // continues, but its result is ignored.
-func (c *client) inEnvironment(request *keyservice.DecryptRequest) (*keyservice.DecryptResponse, error) {
+func (c *client) decryptWithEnvironment(request *keyservice.DecryptRequest) (*keyservice.DecryptResponse, error) {
 	type outcome struct {
 		response *keyservice.DecryptResponse
 		err      error
@@ -107,6 +117,7 @@ func (c *client) inEnvironment(request *keyservice.DecryptRequest) (*keyservice.
 		response, err := keyservice.NewLocalClient().Decrypt(c.ctx, request)
 		done <- outcome{response, err}
 	}()
+
 	select {
 	case out := <-done:
 		if out.err != nil && isService(request) {
@@ -118,8 +129,8 @@ func (c *client) inEnvironment(request *keyservice.DecryptRequest) (*keyservice.
 	}
 }
 
-// isService reports whether a key service has the key. For other keys, the messages of SOPS may
-// quote the key, or the command that prints it.
+// isService reports whether a key service, such as AWS KMS or Vault, has the key. Only then may the user see the
+// message of SOPS. For age and PGP, it may quote the key, or the command that prints it.
 func isService(request *keyservice.DecryptRequest) bool {
 	switch request.GetKey().GetKeyType().(type) {
 	case *keyservice.Key_AgeKey, *keyservice.Key_PgpKey:
@@ -128,11 +139,13 @@ func isService(request *keyservice.DecryptRequest) bool {
 	return true
 }
 
+// firstLine returns the first line of a text, cut to a length that suits a message.
 func firstLine(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
 	return shortened(line, 300)
 }
 
+// shortened cuts a text to length bytes, without leaving a part of a character.
 func shortened(text string, length int) string {
 	if len(text) <= length {
 		return text
@@ -140,8 +153,8 @@ func shortened(text string, length int) string {
 	return strings.ToValidUTF8(text[:length], "") + "…"
 }
 
-// missing returns the error that names the keys that can decrypt a file.
-func (c *client) missing(groups []sops.KeyGroup, threshold int) error {
+// missingKeyError returns the error for a file that no available key decrypts. It names the keys that would.
+func (c *client) missingKeyError(groups []sops.KeyGroup, threshold int) error {
 	var wanted []string
 	for _, group := range groups {
 		var names []string
@@ -150,8 +163,10 @@ func (c *client) missing(groups []sops.KeyGroup, threshold int) error {
 		}
 		wanted = append(wanted, strings.Join(names, ", "))
 	}
+
 	recipients := strings.Join(wanted, ", ")
 	if len(groups) > 1 {
+		// SOPS has split the data key among the groups, and needs a key from threshold of them.
 		recipients = fmt.Sprintf("%d of these groups of keys: (%s)", threshold, strings.Join(wanted, "), ("))
 	}
 	return fmt.Errorf("the file is encrypted with SOPS for %s. %s", recipients, c.advice(groups))
@@ -160,7 +175,7 @@ func (c *client) missing(groups []sops.KeyGroup, threshold int) error {
 // advice describes the available keys, and what to do.
 func (c *client) advice(groups []sops.KeyGroup) string {
 	had := "No key is configured"
-	if given := c.ring.given(); len(given) > 0 {
+	if given := c.ring.publicNames(); len(given) > 0 {
 		had = "The configured keys do not match (" + strings.Join(given, ", ") + ")"
 	}
 	if c.ring.environment {
@@ -169,6 +184,8 @@ func (c *client) advice(groups []sops.KeyGroup) string {
 	for _, refusal := range c.refusals {
 		had += ": " + refusal
 	}
+
+	// A recipient that is neither age nor PGP is in a key service, which the provider only asks with environment = true.
 	service := slices.ContainsFunc(slices.Concat(groups...), func(key keys.MasterKey) bool {
 		identifier := key.TypeToIdentifier()
 		return identifier != sopsage.KeyTypeIdentifier && identifier != sopspgp.KeyTypeIdentifier

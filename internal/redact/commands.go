@@ -13,17 +13,22 @@ var (
 	shellSetting = regexp.MustCompile(`^([\w.-]+=|--[\w.-]+[ \t]+)"?$`)
 )
 
-// isCommand reports whether a script takes the value of a key from a command, as in TOKEN=$(curl …). The command
-// can continue on further lines. Other languages put strings in backticks, but space out their assignments.
+// isCommand reports whether a script takes the value of a key from a command, as in TOKEN=$(curl …). The value is
+// then no password. The command can continue on further lines.
 func isCommand(text string, key, value span) bool {
+	// A key without a value has an empty span at offset 0. A very long value always counts as a password.
 	if value.start < key.end || value.end-value.start >= largeValue {
 		return false
 	}
+
 	setting := text[key.start:value.start]
 	rest := text[value.start:]
 	if program := backticks.FindStringSubmatch(rest); program != nil {
+		// Other languages put strings in backticks, but have spaces around their "=". And a random word is no
+		// program, but a password that begins with a backtick.
 		return shellSetting.MatchString(setting) && !looksRandom(program[1])
 	}
+	// A shell runs nothing in single quotes.
 	return substitution.MatchString(rest) && !strings.HasSuffix(setting, "'")
 }
 
@@ -31,10 +36,12 @@ func isCommand(text string, key, value span) bool {
 const shellWord = `(?:'[^']*'|"[^"]*"|[^\s|;&<>()'"` + "`])+"
 
 var (
-	// secretArguments match the arguments from which a command takes a secret: what it echoes, and the password of a login.
+	// secretArguments match the arguments from which a command takes a secret: what it echoes or reads from a
+	// here-string, and the password of a login.
 	secretArguments = []*regexp.Regexp{
 		regexp.MustCompile(`\b(?:echo|printf)(?:[ \t]+-[neE-]+)*((?:[ \t]+` + shellWord + `)+)`),
 		regexp.MustCompile(`<<<?[ \t]*(` + shellWord + `)`),
+		// This is a login such as curl -u admin:PASSWORD.
 		regexp.MustCompile(`\s(?:-[a-zA-Z]*[uU]|-a|--(?:proxy-)?user|--auth)[ \t=]*[^\s:+]*:([^\s)]+)`),
 		// Many services take an API key as the user, without a password.
 		regexp.MustCompile(`\s(?:-[a-zA-Z]*u|--user)[ \t=]*([^\s:]+):["']?[\s)]`),
@@ -42,7 +49,8 @@ var (
 		regexp.MustCompile(`\bredis-cli[^|;\n]*?\s-a[ \t]*(` + shellWord + `)`),
 	}
 	// filledIn matches the variables, inner commands and formats in an argument. '$word' is no variable.
-	filledIn     = regexp.MustCompile(`('\$\w)|\$\w+|\$\{\w+\}|\$\([^)]*\)?|%s|\\n`)
+	filledIn = regexp.MustCompile(`('\$\w)|\$\w+|\$\{\w+\}|\$\([^)]*\)?|%s|\\n`)
+	// continuation joins the lines of a command that end with a backslash.
 	continuation = strings.NewReplacer("\\\r\n", " ", "\\\n", " ")
 )
 
@@ -50,14 +58,16 @@ var (
 // PASSWORD=$(echo aHVudGVyMg== | base64 -d).
 func commandWithSecret(text string, value span) (_ span, ok bool) {
 	if value.start == value.end {
-		return span{}, false
+		return span{}, false // The key has no value.
 	}
+
 	command := leadingCommand(text[value.start:min(len(text), value.start+largeValue)])
 	joined := continuation.Replace(command)
 	for _, form := range secretArguments {
 		for _, match := range form.FindAllStringSubmatch(joined, -1) {
+			// echo "$TOKEN" reveals nothing. An argument only counts if letters or digits remain without its variables.
 			literal := filledIn.ReplaceAllString(match[1], "$1")
-			if words.MatchString(literal) {
+			if alphanumericRun.MatchString(literal) {
 				return span{value.start, max(value.end, value.start+len(command))}, true
 			}
 		}
@@ -68,7 +78,8 @@ func commandWithSecret(text string, value span) (_ span, ok bool) {
 // commandToken matches a bracket, or a part of a command in which brackets do not count.
 var commandToken = regexp.MustCompile(`'[^'\n]*'|"[^"\n]*"|\\.|[()]`)
 
-// leadingCommand returns the command substitution at the start of a text. One without an end takes the rest of its line.
+// leadingCommand returns the command substitution at the start of a text, in backticks or in $(…); empty if
+// there is none. One without an end takes the rest of its line.
 func leadingCommand(text string) string {
 	switch {
 	case strings.HasPrefix(text, "`"):
@@ -76,6 +87,7 @@ func leadingCommand(text string) string {
 			return "`" + inner + "`"
 		}
 	case strings.HasPrefix(text, "$("):
+		// Find the bracket that closes the first one. Inner commands have brackets, too.
 		for end, depth := 0, 0; ; {
 			token := commandToken.FindStringIndex(text[end:])
 			if token == nil {

@@ -7,7 +7,8 @@ import (
 )
 
 // Credentials returns the texts that stand under keys such as "password" in some values. An item such
-// as {name: DB_PASSWORD, value: …} counts, too. This is a guess, so it must only affect what is printed.
+// as {name: DB_PASSWORD, value: …} counts, too, but a variable such as ${PASSWORD} does not.
+// This is a guess, so it must only affect what is printed.
 func Credentials(values any) []string { return slices.DeleteFunc(credentials("", values), IsVariable) }
 
 // CredentialVariables returns the variables that [Credentials] leaves out. They are no secrets, but what somebody
@@ -16,11 +17,12 @@ func CredentialVariables(values any) []string {
 	return slices.DeleteFunc(credentials("", values), func(text string) bool { return !IsVariable(text) })
 }
 
-// UnmatchedVariables returns the [CredentialVariables] that two versions of some values do not share. In their
-// place, the other version has a password that the values may not tell, such as the default of a chart.
+// UnmatchedVariables returns the [CredentialVariables] that one version of some values has more often than the other.
+// In their place, the other version has a password that the values may not tell, such as the default of a chart.
 func UnmatchedVariables(before, after any) []string {
 	was := CredentialVariables(before)
 	is := CredentialVariables(after)
+
 	surplus := map[string]int{}
 	for _, name := range was {
 		surplus[name]--
@@ -31,6 +33,8 @@ func UnmatchedVariables(before, after any) []string {
 	return slices.DeleteFunc(append(was, is...), func(name string) bool { return surplus[name] == 0 })
 }
 
+// credentials returns the strings and numbers in a value whose key suggests a secret. key is the one above
+// the value. The items of a list have the key of the list.
 func credentials(key string, value any) []string {
 	var found []string
 	switch v := value.(type) {
@@ -50,6 +54,7 @@ func credentials(key string, value any) []string {
 			found = append(found, credentials(key, item)...)
 		}
 	case nil, bool:
+		// A switch such as usePassword: true is no secret.
 	default:
 		if IsCredential(key) {
 			found = append(found, textOf(v))
@@ -67,11 +72,13 @@ func IsCredential(key string) bool {
 // IsVariable reports whether a value is wholly ${NAME} or $(NAME), which the container fills in.
 func IsVariable(value string) bool { return variable.MatchString(value) }
 
+// snakeCase turns "adminPassword" into "admin_password", so that one pattern matches every spelling of a key.
 func snakeCase(key string) string { return strings.ToLower(wordStart.ReplaceAllString(key, "${1}_$2")) }
 
 var (
 	variable      = regexp.MustCompile(`^\$(\{[A-Za-z_]\w*\}|\([A-Za-z_]\w*\))$`)
 	wordStart     = regexp.MustCompile(`([a-z0-9])([A-Z])`)
 	credentialKey = regexp.MustCompile(`(passwords?|passwd|passphrase|(^|[-_.])(pass|pwd)|token|secret|credentials?|(api|access|secret|private|license|encryption|signing)[-_.]?key)$`)
-	referenceKey  = regexp.MustCompile(`existing|(pull|tls|from)[-_.]?secret$`)
+	// referenceKey matches keys that name a Secret, such as existingSecret or imagePullSecret.
+	referenceKey = regexp.MustCompile(`existing|(pull|tls|from)[-_.]?secret$`)
 )

@@ -21,12 +21,12 @@ import (
 // form is one way in which a sensitive text may be written.
 type form struct {
 	text string
-	// of is the sensitive text, once a [Redactor] has the form.
-	of string
-	// word means that the form counts only where no letter or digit stands beside it.
-	word bool
-	// run means that the form is the inner part of a base64 text, all of which is sensitive.
-	run bool
+	// secret is the sensitive text that this is a form of. A [Redactor] sets it.
+	secret string
+	// wholeWord means that the form counts only where no letter or digit stands beside it.
+	wholeWord bool
+	// inBase64 means that the form is the inner part of a base64 text, all of which is sensitive.
+	inBase64 bool
 }
 
 // formsOf returns the forms of a sensitive text: the text itself, its lines and the values inside
@@ -35,21 +35,23 @@ func formsOf(text string) []form {
 	found := map[form]bool{}
 	add := func(texts ...string) {
 		for _, t := range texts {
-			if len(strings.TrimSpace(t)) >= shortest && !isCommon(t) {
-				found[form{text: t, word: len(t) < partLength}] = true
+			if len(strings.TrimSpace(t)) >= minLength && !isCommon(t) {
+				found[form{text: t, wholeWord: len(t) < minPartLength}] = true
 			}
 		}
 	}
+
 	for _, part := range partsOf(text) {
 		add(part)
 		if len(part) < largeText {
-			add(spelled(part)...)
-			add(sums(part)...)
+			add(otherSpellings(part)...)
+			add(checksums(part)...)
 		}
 		for _, core := range base64Cores(part) {
-			found[form{text: core, run: true}] = true
+			found[form{text: core, inBase64: true}] = true
 		}
 	}
+
 	all := make([]form, 0, len(found))
 	for f := range found {
 		all = append(all, f)
@@ -58,30 +60,36 @@ func formsOf(text string) []form {
 }
 
 // partsOf returns a text and the values it consists of: its lines, the leaves of a JSON or YAML
-// document, and the password of a URL.
+// document, and the password of a URL. It omits those that are too short or too common to search for.
 func partsOf(text string) []string {
 	parts := []string{text, strings.TrimSpace(text), setEscapes.Replace(text)}
 	if lines := strings.Split(text, "\n"); len(lines) > 1 {
 		for _, line := range lines {
-			// The first and last line of a PEM block are not secret.
+			// Comments, and the first and last line of a PEM block, do not count as secrets of their own.
 			line = strings.TrimSpace(line)
 			if !strings.HasPrefix(line, "-----") && !strings.HasPrefix(line, "#") {
 				parts = append(parts, line)
 			}
 		}
 	}
+
+	// Only a text with one of these signs can be a map, or a list in JSON.
 	if strings.ContainsAny(text, ":{[") && len(text) < largeText {
 		var document yaml.Node
 		if yaml.Unmarshal([]byte(text), &document) == nil && len(document.Content) > 0 {
 			parts = append(parts, leafTexts(document.Content[0])...)
 		}
 	}
+
 	if address, err := url.Parse(strings.TrimSpace(text)); err == nil && address.User != nil {
 		password, _ := address.User.Password()
 		parts = append(parts, password)
 	}
+
 	slices.Sort(parts)
-	return slices.DeleteFunc(slices.Compact(parts), func(part string) bool { return len(part) < shortest || isCommon(part) })
+	return slices.DeleteFunc(slices.Compact(parts), func(part string) bool {
+		return len(part) < minLength || isCommon(part)
+	})
 }
 
 // setEscapes reads a value as Helm's --set does.
@@ -93,11 +101,14 @@ func leafTexts(node *yaml.Node) []string {
 	var all []string
 	for i, item := range node.Content {
 		var value any
+		// The order matters: the third case decodes the value that the last one uses.
 		switch {
 		case node.Kind == yaml.MappingNode && i%2 == 0:
+			// A map has keys and values in turn, and its keys are no secrets.
 		case item.Kind != yaml.ScalarNode:
 			all = append(all, leafTexts(item)...)
 		case item.Tag == "!!timestamp" || item.Decode(&value) != nil:
+			// Go would print a date in another format. So it counts as it is written, like a value with a wrong tag.
 			all = append(all, item.Value)
 		case value != nil:
 			all = append(all, textOf(value))
@@ -106,30 +117,39 @@ func leafTexts(node *yaml.Node) []string {
 	return all
 }
 
-// spelled returns other notations of a text from which it can be restored.
-func spelled(text string) []string {
+// otherSpellings returns other notations of a text from which it can be restored.
+func otherSpellings(text string) []string {
 	raw := []byte(text)
 	all := []string{
 		strings.ToLower(text), strings.ToUpper(text), reversed(text),
-		quoted(text), quoted(quoted(text)), jsonEscaped(text, true), jsonEscaped(text, false), strings.ReplaceAll(text, "'", "''"),
-		url.QueryEscape(text), url.PathEscape(text), (&url.URL{Path: text}).EscapedPath(), url.UserPassword("", text).String()[1:],
+		// These are the escapes of Go, of JSON, and of single quotes in YAML.
+		quoted(text), quoted(quoted(text)), jsonEscaped(text, true), jsonEscaped(text, false),
+		strings.ReplaceAll(text, "'", "''"),
+		// Each part of a URL has its own escapes. [1:] drops the colon before a password.
+		url.QueryEscape(text), url.PathEscape(text), (&url.URL{Path: text}).EscapedPath(),
+		url.UserPassword("", text).String()[1:],
 		hex.EncodeToString(raw), strings.ToUpper(hex.EncodeToString(raw)),
 	}
-	for _, encoding := range []*base64.Encoding{base64.StdEncoding, base64.URLEncoding, base64.RawStdEncoding, base64.RawURLEncoding} {
+
+	for _, encoding := range []*base64.Encoding{
+		base64.StdEncoding, base64.URLEncoding, base64.RawStdEncoding, base64.RawURLEncoding,
+	} {
 		all = append(all, encoding.EncodeToString(raw))
 	}
 	if number, err := strconv.ParseFloat(text, 64); err == nil {
-		// Helm prints numbers in this way.
+		// Helm reads numbers as floats, so it prints 10000000 as 1e+07.
 		all = append(all, fmt.Sprint(number))
 	}
 	return all
 }
 
+// quoted returns a text as %q prints it, without the quotes around it.
 func quoted(text string) string {
 	inner := strconv.Quote(text)
 	return inner[1 : len(inner)-1]
 }
 
+// jsonEscaped returns a text as a JSON string, without the quotes around it. With html, it also escapes <, > and &.
 func jsonEscaped(text string, html bool) string {
 	var out bytes.Buffer
 	encoder := json.NewEncoder(&out)
@@ -147,8 +167,8 @@ func reversed(text string) string {
 	return string(runes)
 }
 
-// sums returns the checksums that templates compute of a text.
-func sums(text string) []string {
+// checksums returns the checksums that templates compute of a text.
+func checksums(text string) []string {
 	raw := []byte(text)
 	ofMD5 := md5.Sum(raw)
 	ofSHA1 := sha1.Sum(raw)
@@ -169,7 +189,7 @@ func base64Cores(text string) []string {
 		padded := append(make([]byte, before), text...)
 		for _, encoding := range []*base64.Encoding{base64.RawStdEncoding, base64.RawURLEncoding} {
 			encoded := encoding.EncodeToString(padded)
-			// Leave out characters that also contain bits of a neighbour.
+			// A character has 6 bits, and a byte 8. Leave out the characters that also contain bits of a neighbour.
 			from := (before*8 + 5) / 6
 			to := len(padded) * 8 / 6
 			if core := encoded[from:to]; len(core) >= shortestCore {
@@ -187,24 +207,28 @@ const shortestCore = 5
 // largeText is the size in bytes from which a text is only looked for as it is and in base64.
 const largeText = 64 << 10
 
-// in returns where the form starts and ends if it begins at an offset of a text. end is 0 if it
-// does not.
-func (f form) in(text string, at, limit int) (start, end int) {
+// matchAt returns where the form starts and ends if it begins at an offset of a text. end is 0 if it
+// does not. start is never before limit.
+func (f form) matchAt(text string, at, limit int) (start, end int) {
+	// A message may cut a long secret, so its beginning is enough.
 	same := commonPrefix(text[at:], f.text)
-	if same < min(len(f.text), certain) {
+	if same < min(len(f.text), sufficientPrefix) {
 		return 0, 0
 	}
+
 	start = at
 	end = at + same
 	followsLetter := start > 0 && isAlphanumeric(text[start-1])
 	precedesLetter := end < len(text) && isAlphanumeric(text[end])
-	if f.word && (followsLetter || precedesLetter) {
-		return 0, 0
+	if f.wholeWord && (followsLetter || precedesLetter) {
+		return 0, 0 // The PIN 4711 is not in the port 47110.
 	}
-	for f.run && start > limit && isBase64(text[start-1]) {
+
+	// The characters beside the form have bits of the secret, too. So the match covers the whole base64 text.
+	for f.inBase64 && start > limit && isBase64(text[start-1]) {
 		start--
 	}
-	for f.run && end < len(text) && isBase64(text[end]) {
+	for f.inBase64 && end < len(text) && isBase64(text[end]) {
 		end++
 	}
 	return start, end

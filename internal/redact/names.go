@@ -23,22 +23,25 @@ func (r *Redactor) addInputs(values any, as certainty) {
 	for at, leaf := range jsonvalue.Leaves(values) {
 		text, _ := leaf.(string)
 		if plainWord.MatchString(text) && isHarmlessPlace(at) && !slices.Contains(credentials, text) {
-			r.addText(text, as, mayBeName)
+			// This is a word such as the user name "shop", which AllowWordsOf may exempt.
+			r.addText(text, as, exemptIfInID)
 		} else {
 			r.add(leaf, as)
 		}
 	}
 }
 
-// isHarmlessPlace reports whether the keys above a value suggest no secret, as "auth.username" does, but not
-// "passwords.admin". Without a key of its own, as in a list, a value can be anything.
+// isHarmlessPlace reports whether the keys above a value suggest no secret. That is true of "auth.username", but
+// not of "passwords.admin".
 func isHarmlessPlace(at jsonvalue.Path) bool {
 	if len(at) == 0 {
-		return false
+		return false // A value without any key can be anything.
 	}
+
+	// The index of a list says nothing about an item, and neither does the key "value" in env.
 	key := at[len(at)-1]
-	isTellingKey := !number.MatchString(key) && key != "value"
-	return isTellingKey && !isSecretEntry(key) && !slices.ContainsFunc(at, IsCredential)
+	hasOwnKey := !digitsOnly.MatchString(key) && key != "value"
+	return hasOwnKey && !isSecretEntry(key) && !slices.ContainsFunc(at, IsCredential)
 }
 
 // AllowWordsOf exempts the plain words of [Redactor.AddInputs] that are words in the IDs of some objects, which every
@@ -46,12 +49,13 @@ func isHarmlessPlace(at jsonvalue.Path) bool {
 func (r *Redactor) AllowWordsOf(ids []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.printed == nil {
-		r.printed = map[string]bool{}
+	if r.wordsInIDs == nil {
+		r.wordsInIDs = map[string]bool{}
 	}
+
 	all := strings.Join(ids, "\n")
-	for word := range r.names {
-		r.printed[word] = r.printed[word] || hasWord(all, word)
+	for word := range r.inputWords {
+		r.wordsInIDs[word] = r.wordsInIDs[word] || hasWord(all, word)
 	}
 }
 
@@ -59,28 +63,32 @@ func (r *Redactor) AllowWordsOf(ids []string) {
 func (r *Redactor) AllowedWords() []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(r.names)), func(word string) bool { return !r.printed[word] })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(r.inputWords)), func(word string) bool {
+		return !r.wordsInIDs[word]
+	})
 }
 
-// WithoutWordsOf is like [Redactor.AllowWordsOf], but leaves the redactor as it is, which may be nil. A trial
-// rendering can have objects that the plan does not print.
+// WithoutWordsOf is like [Redactor.AllowWordsOf], but exempts the words in a copy. It is for a rendering that is only
+// tried out, whose objects the plan may never print. The redactor may be nil.
 func (r *Redactor) WithoutWordsOf(ids []string) *Redactor {
 	if r == nil {
 		return nil
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if len(r.names) == 0 {
-		return r
+	if len(r.inputWords) == 0 {
+		return r // There is no word to exempt, so no copy is needed.
 	}
+
+	// The copy computes its own forms when it needs them.
 	other := &Redactor{
-		known:     maps.Clone(r.known),
-		fresh:     slices.Sorted(maps.Keys(r.known)),
-		public:    maps.Clone(r.public),
-		guessed:   maps.Clone(r.guessed),
-		dismissed: maps.Clone(r.dismissed),
-		names:     maps.Clone(r.names),
-		forms:     map[[shortest]byte][]form{},
+		known:      maps.Clone(r.known),
+		unprepared: slices.Sorted(maps.Keys(r.known)),
+		allowed:    maps.Clone(r.allowed),
+		guessed:    maps.Clone(r.guessed),
+		dismissed:  maps.Clone(r.dismissed),
+		inputWords: maps.Clone(r.inputWords),
+		forms:      map[[minLength]byte][]form{},
 	}
 	other.AllowWordsOf(ids)
 	return other

@@ -9,6 +9,7 @@ import (
 // Parts masks what a text has in common with fields that contain a secret at an unknown place. For
 // example, a field is "Bearer TOKEN", and a message quotes only the token. The zero value masks nothing.
 type Parts struct {
+	// fields has the texts with secrets, and public those that are printed anyway, each joined by line breaks.
 	fields, public string
 }
 
@@ -18,16 +19,19 @@ func PartsOf(fields, public []string) Parts {
 }
 
 var (
-	unspaced   = regexp.MustCompile(`\S+`)
-	words      = regexp.MustCompile(`[A-Za-z0-9]+`)
+	unspaced        = regexp.MustCompile(`\S+`)
+	alphanumericRun = regexp.MustCompile(`[A-Za-z0-9]+`)
+	// punctuated matches words that are joined by signs, as in the password a$3-x.
 	punctuated = regexp.MustCompile(`[A-Za-z0-9]\S*[A-Za-z0-9]`)
 )
 
-// Redact masks each word of the fields, and each run of [partLength] characters without white space.
+// Redact masks in a text each word of the fields, and each run of [minPartLength] characters that they contain.
 func (p Parts) Redact(text string) string {
 	if p.fields == "" {
 		return text
 	}
+
+	// Existing masks stay as they are, even if a field contains the word "sensitive".
 	pieces := strings.Split(text, Redacted)
 	for i, piece := range pieces {
 		pieces[i] = unspaced.ReplaceAllStringFunc(piece, p.redactToken)
@@ -46,25 +50,30 @@ func (p Parts) RedactLines(lines []string) []string {
 
 // redactToken masks a text without white space, from its first secret word to its last one.
 func (p Parts) redactToken(token string) string {
+	// A long run counts anywhere in a field, so a secret is also found if it is cut or joined to another word.
 	start := len(token)
 	end := 0
-	for at := 0; at+partLength <= len(token); at++ {
-		if run := token[at : at+partLength]; strings.Contains(p.fields, run) && !strings.Contains(p.public, run) {
+	for at := 0; at+minPartLength <= len(token); at++ {
+		if run := token[at : at+minPartLength]; strings.Contains(p.fields, run) && !strings.Contains(p.public, run) {
 			start = min(start, at)
-			end = at + partLength
+			end = at + minPartLength
 		}
 	}
-	for _, at := range append(words.FindAllStringIndex(token, -1), punctuated.FindAllStringIndex(token, -1)...) {
+
+	// A shorter text only counts if it is a whole word of a field: "read" is no part of "already".
+	for _, at := range append(alphanumericRun.FindAllStringIndex(token, -1), punctuated.FindAllStringIndex(token, -1)...) {
 		word := token[at[0]:at[1]]
-		isDistinctive := len(word) >= shortest && !isCommon(word)
+		isDistinctive := len(word) >= minLength && !isCommon(word)
 		if isDistinctive && hasWord(p.fields, word) && !hasWord(p.public, word) {
 			start = min(start, at[0])
 			end = max(end, at[1])
 		}
 	}
 	if end == 0 {
-		return token
+		return token // Nothing of it is secret.
 	}
+
+	// Widen the mask to whole words.
 	for start > 0 && isInWord(token[start]) && isInWord(token[start-1]) {
 		start--
 	}
@@ -84,6 +93,7 @@ func hasWord(text, word string) bool {
 		if next < 0 {
 			return false
 		}
+
 		at += next
 		end := at + len(word)
 		beginsWord := at == 0 || !isAlphanumeric(text[at-1])

@@ -13,6 +13,7 @@ func printable(text string) string {
 	if !strings.ContainsFunc(text, isUnprintable) {
 		return strings.ToValidUTF8(text, "\uFFFD")
 	}
+
 	text = strings.ReplaceAll(strings.ToValidUTF8(text, "\uFFFD"), "\r\n", "\n")
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -26,8 +27,11 @@ func printable(text string) string {
 	}, escapes.ReplaceAllString(text, ""))
 }
 
+// isUnprintable reports whether a character is a control or format character, or Unicode's separator of lines or
+// paragraphs. Newlines and tabs are printable.
 func isUnprintable(r rune) bool {
-	return r != '\n' && r != '\t' && (unicode.IsControl(r) || unicode.Is(unicode.Cf, r) || r == '\u2028' || r == '\u2029')
+	return r != '\n' && r != '\t' &&
+		(unicode.IsControl(r) || unicode.Is(unicode.Cf, r) || r == '\u2028' || r == '\u2029')
 }
 
 // escapes matches the control sequences of terminals: those with a function (CSI), those with a

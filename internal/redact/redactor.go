@@ -20,17 +20,17 @@ type Redactor struct {
 	// known are the sensitive texts. The value says whether a text may be a mere choice; see
 	// [Redactor.AddChoices].
 	known map[string]bool
-	// fresh are the known texts whose forms are not computed yet.
-	fresh []string
-	// public are names that are never redacted.
-	public map[string]bool
+	// unprepared are the known texts whose forms are not computed yet.
+	unprepared []string
+	// allowed are names that are never redacted.
+	allowed map[string]bool
 	// guessed are the known texts that only [Redactor.AddGuesses] has added. dismissed are wrong guesses.
 	guessed, dismissed map[string]bool
-	// names are the known texts that are nothing but plain words among the inputs. printed are those that are
-	// words in the names of objects; see [Redactor.AddInputs].
-	names, printed map[string]bool
-	// forms are the forms of the known texts, by how they begin.
-	forms map[[shortest]byte][]form
+	// inputWords are the known texts that are only plain words among the secret inputs, such as the user name "shop".
+	// wordsInIDs are those of them that plans print anyway, in the IDs of objects; see [Redactor.AddInputs].
+	inputWords, wordsInIDs map[string]bool
+	// forms are the spellings and encodings of the known texts, by their first bytes.
+	forms map[[minLength]byte][]form
 }
 
 // New returns a Redactor that treats the leaves of the given values as sensitive.
@@ -72,11 +72,15 @@ func (r *Redactor) Dismiss(texts ...string) {
 type certainty int
 
 const (
+	// asSecret is for a declared secret.
 	asSecret certainty = iota
+	// asChoice is for a value that may be an ordinary word, such as "postgres".
 	asChoice
+	// asGuess is like asChoice, but [Redactor.Dismiss] can take it back.
 	asGuess
 )
 
+// add makes the strings and numbers in a value sensitive. Null and booleans occur everywhere, so it skips them.
 func (r *Redactor) add(value any, as certainty) {
 	switch v := value.(type) {
 	case map[string]any:
@@ -93,46 +97,51 @@ func (r *Redactor) add(value any, as certainty) {
 		}
 	case nil, bool:
 	default:
-		r.addText(textOf(v), as, isNoName)
+		r.addText(textOf(v), as, neverExempt)
 	}
 }
 
 // plainWord matches texts that may be a choice or a name.
 var plainWord = regexp.MustCompile(`^[A-Za-z]+([-_.][A-Za-z]+)*$`)
 
-// nameness says whether [Redactor.AllowWordsOf] can exempt a text.
-type nameness int
+// exemption says whether a text becomes public if it is a word in the ID of an object; see [Redactor.AllowWordsOf].
+type exemption int
 
 const (
-	isNoName nameness = iota
-	mayBeName
+	neverExempt exemption = iota
+	exemptIfInID
 )
 
-func (r *Redactor) addText(text string, as certainty, name nameness) {
+// addText makes one text sensitive, unless it is too short or too common to search for.
+func (r *Redactor) addText(text string, as certainty, exempt exemption) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
+	// A text that is added again for a stronger reason can no longer be exempted. For example, the user name
+	// "shop" is also the password.
 	if as != asGuess {
 		delete(r.guessed, text)
 	}
-	if name == isNoName {
-		delete(r.names, text)
+	if exempt == neverExempt {
+		delete(r.inputWords, text)
 	}
-	if _, known := r.known[text]; known || len(strings.TrimSpace(text)) < shortest || isCommon(text) {
+	if _, known := r.known[text]; known || len(strings.TrimSpace(text)) < minLength || isCommon(text) {
 		return
 	}
+
 	if r.known == nil {
 		r.known = map[string]bool{}
 		r.guessed = map[string]bool{}
-		r.names = map[string]bool{}
-		r.forms = map[[shortest]byte][]form{}
+		r.inputWords = map[string]bool{}
+		r.forms = map[[minLength]byte][]form{}
 	}
-	if name == mayBeName {
-		r.names[text] = true
+	if exempt == exemptIfInID {
+		r.inputWords[text] = true
 	}
 	mayBeChoice := as != asSecret && plainWord.MatchString(text)
 	r.known[text] = mayBeChoice
 	r.guessed[text] = as == asGuess
-	r.fresh = append(r.fresh, text)
+	r.unprepared = append(r.unprepared, text)
 }
 
 // Allow exempts names that every message prints, such as those of objects. Otherwise a sensitive
@@ -140,16 +149,17 @@ func (r *Redactor) addText(text string, as certainty, name nameness) {
 func (r *Redactor) Allow(names ...string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.public == nil {
-		r.public = map[string]bool{}
+	if r.allowed == nil {
+		r.allowed = map[string]bool{}
 	}
 	for _, name := range names {
-		r.public[name] = true
+		r.allowed[name] = true
 	}
 }
 
 // Clean returns a text from outside in a form that is safe to print: without control characters and
-// without sensitive values, even those whose characters are spaced out. It also hides the passwords of URLs and private keys.
+// without sensitive values, even those whose characters are spaced out. It also hides the passwords of URLs
+// and private keys.
 func (r *Redactor) Clean(text string) string {
 	return withoutUndeclared(r.redactSpaced(r.Redact(printable(text))))
 }
@@ -159,6 +169,8 @@ func (r *Redactor) Redact(text string) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.prepare()
+
+	// written is the end of the last match. It is 0 until there is one.
 	var out strings.Builder
 	written := 0
 	for at := 0; at < len(text); {
@@ -167,6 +179,8 @@ func (r *Redactor) Redact(text string) string {
 			at++
 			continue
 		}
+
+		// A match that directly follows another one shares its mask.
 		if start > written || written == 0 {
 			out.WriteString(text[written:start])
 			out.WriteString(Redacted)
@@ -174,6 +188,7 @@ func (r *Redactor) Redact(text string) string {
 		at = end
 		written = end
 	}
+
 	if written == 0 {
 		return text
 	}
@@ -191,17 +206,18 @@ func (r *Redactor) Empty() bool {
 // Finds reports whether [Redactor.Redact] changes a text.
 func (r *Redactor) Finds(text string) bool { return r.Redact(text) != text }
 
-// match returns the longest sensitive text at an offset. The match may begin earlier if the text
-// around it belongs to it, but not before limit. end is 0 if there is no match.
+// match returns the longest sensitive text at an offset. Inside base64, the match extends to the whole encoded
+// text, so it may begin earlier, but not before limit. end is 0 if there is no match.
 func (r *Redactor) match(text string, at, limit int) (start, end int) {
-	if len(r.forms) == 0 || at+shortest > len(text) {
+	if len(r.forms) == 0 || at+minLength > len(text) {
 		return 0, 0
 	}
+
 	for _, f := range r.formsAt(text, at) {
 		if r.isExempt(f) {
 			continue
 		}
-		if from, to := f.in(text, at, limit); to > end {
+		if from, to := f.matchAt(text, at, limit); to > end {
 			start = from
 			end = to
 		}
@@ -211,14 +227,14 @@ func (r *Redactor) match(text string, at, limit int) (start, end int) {
 
 // formsAt returns the forms that begin like a text at an offset. The text must have enough bytes left for a key.
 func (r *Redactor) formsAt(text string, at int) []form {
-	return r.forms[[shortest]byte([]byte(text[at:at+shortest]))]
+	return r.forms[[minLength]byte([]byte(text[at:at+minLength]))]
 }
 
 // isExempt reports whether a form is printed although it is known.
 func (r *Redactor) isExempt(f form) bool {
-	isWrongGuess := r.guessed[f.of] && r.dismissed[f.of]
-	isPrintedName := r.names[f.of] && r.printed[f.of]
-	return r.public[f.text] || isWrongGuess || isPrintedName
+	isWrongGuess := r.guessed[f.secret] && r.dismissed[f.secret]
+	isPrintedName := r.inputWords[f.secret] && r.wordsInIDs[f.secret]
+	return r.allowed[f.text] || isWrongGuess || isPrintedName
 }
 
 // redactSpaced redacts sensitive values whose characters are separated by others, such as "s e c r
@@ -227,6 +243,7 @@ func (r *Redactor) redactSpaced(text string) string {
 	var out strings.Builder
 	written := 0
 	for _, found := range spacedIn(text) {
+		// The parts can overlap, so skip one that begins within the last mask.
 		if found.start >= written && r.holdsAnywhere(found.letters) {
 			out.WriteString(text[written:found.start] + Redacted)
 			written = found.end
@@ -235,12 +252,14 @@ func (r *Redactor) redactSpaced(text string) string {
 	return out.String() + text[written:]
 }
 
-// holdsAnywhere is like [Redactor.Holds], for a text whose word boundaries are lost.
+// holdsAnywhere reports whether a text contains a whole form of a sensitive value, even a short one inside a word.
+// It is for a text whose word boundaries are lost.
 func (r *Redactor) holdsAnywhere(text string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.prepare()
-	for at := 0; at+shortest <= len(text); at++ {
+
+	for at := 0; at+minLength <= len(text); at++ {
 		for _, f := range r.formsAt(text, at) {
 			if strings.HasPrefix(text[at:], f.text) {
 				return true
@@ -250,8 +269,8 @@ func (r *Redactor) holdsAnywhere(text string) bool {
 	return false
 }
 
-// Holds reports whether a text is or contains a sensitive value. Short values count only if they
-// are the whole text.
+// Holds reports whether a text is or contains a sensitive value. Short values, and the plain words of
+// [Redactor.AddChoices], count only if they are the whole text.
 func (r *Redactor) Holds(text string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -259,7 +278,7 @@ func (r *Redactor) Holds(text string) bool {
 	return r.holds(text, true)
 }
 
-// HoldsPart is like [Redactor.Holds] but ignores short values: a text such as "name" is also the
+// HoldsPart is like [Redactor.Holds] but ignores short values and plain choices: a text such as "name" is also the
 // key of much that is not sensitive.
 func (r *Redactor) HoldsPart(text string) bool {
 	r.mu.Lock()
@@ -268,13 +287,15 @@ func (r *Redactor) HoldsPart(text string) bool {
 	return r.holds(text, false)
 }
 
-func (r *Redactor) holds(text string, short bool) bool {
-	for at := 0; len(r.forms) > 0 && at+shortest <= len(text); at++ {
+// holds reports whether a text contains a form of a sensitive value. A form that only counts as a whole word
+// must be the whole text, and is ignored without countWords.
+func (r *Redactor) holds(text string, countWords bool) bool {
+	for at := 0; len(r.forms) > 0 && at+minLength <= len(text); at++ {
 		for _, f := range r.formsAt(text, at) {
-			if _, end := f.in(text, at, 0); end == 0 {
+			if _, end := f.matchAt(text, at, 0); end == 0 {
 				continue
 			}
-			if !f.word || (short && f.text == text) {
+			if !f.wholeWord || (countWords && f.text == text) {
 				return true
 			}
 		}
@@ -285,26 +306,27 @@ func (r *Redactor) holds(text string, short bool) bool {
 // prepare computes the forms of the texts that were added since the last call. It runs late because
 // most components never print a message that needs them.
 func (r *Redactor) prepare() {
-	for _, text := range r.fresh {
+	for _, text := range r.unprepared {
 		for _, f := range formsOf(text) {
-			f.of = text
+			f.secret = text
+			// The choice "postgres" must not hide a part of "postgresql". A piece of base64 never stands alone.
 			mayBeChoice := r.known[text]
-			f.word = f.word || (mayBeChoice && !f.run)
-			start := [shortest]byte([]byte(f.text))
+			f.wholeWord = f.wholeWord || (mayBeChoice && !f.inBase64)
+			start := [minLength]byte([]byte(f.text))
 			r.forms[start] = append(r.forms[start], f)
 		}
 	}
-	r.fresh = nil
+	r.unprepared = nil
 }
 
 // Lengths of sensitive texts, in bytes.
 const (
-	// shortest is the length from which a text counts as sensitive. Shorter ones,
+	// minLength is the length from which a text counts as sensitive. Shorter ones,
 	// such as "1" or "yes", would blank out half of a message and give nothing away.
-	shortest = 4
-	// partLength is the length from which a text is found inside of a longer word.
-	partLength = 8
-	// certain is how much of a long text must be there for a match, since messages
+	minLength = 4
+	// minPartLength is the length from which a text is found inside of a longer word.
+	minPartLength = 8
+	// sufficientPrefix is how much of a long text must be there for a match, since messages
 	// are cut.
-	certain = 32
+	sufficientPrefix = 32
 )

@@ -18,71 +18,90 @@ import (
 // A value counts if its key suggests a secret. Any other value counts unless it is an ordinary word, a
 // name, or the host of a Service. Of a document, only the values count that have such a key or look random.
 func InSecret(data map[string][]byte, names []string) []string {
-	g := guess{names: strings.Join(names, "\n")}
+	g := secretFinder{objectIDs: strings.Join(names, "\n")}
 	for key, value := range data {
-		g.entry(key, string(value))
+		g.scanEntry(key, string(value))
 	}
 	slices.Sort(g.found)
 	return slices.Compact(g.found)
 }
 
-// Candidates returns a text, and the parts of it that can be the value of a Secret.
+// Candidates returns a text, and the parts of it that can be the value of a Secret: its words, the passwords of its
+// URLs, and what follows a key. A plan that only has the hashes of former secrets compares them with these.
 func Candidates(text string) []string {
-	all := slices.Concat([]string{text}, unquoted.FindAllString(text, -1), undelimited.FindAllString(text, -1), urlPasswords(text))
+	all := slices.Concat(
+		[]string{text},
+		unquoted.FindAllString(text, -1),
+		undelimited.FindAllString(text, -1),
+		urlPasswords(text),
+	)
 	for _, match := range assignment.FindAllStringSubmatch(text, -1) {
 		all = append(all, unquote(match[2]))
 	}
 	slices.Sort(all)
-	return slices.DeleteFunc(slices.Compact(all), func(part string) bool { return len(part) < shortest })
+	return slices.DeleteFunc(slices.Compact(all), func(part string) bool { return len(part) < minLength })
 }
 
-// guess collects the secrets in the data of one Secret.
-type guess struct {
-	names string
-	found []string
+// secretFinder collects the secrets in the data of one Secret.
+type secretFinder struct {
+	// objectIDs has the IDs of the objects beside the Secret, one on each line. Plans print them anyway.
+	objectIDs string
+	found     []string
 }
 
 var (
-	certificate = regexp.MustCompile(`-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]*-----END CERTIFICATE-----`)
+	pemCertificate = regexp.MustCompile(`-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]*-----END CERTIFICATE-----`)
 	// structure tells a configuration from a mere list of lines.
 	structure = regexp.MustCompile(`(?m):(\s|$)|=[^=\r\n]|[{<]|^-----`)
 	// assignment matches a key and its value anywhere, and setting only if they fill a line.
 	assignment = regexp.MustCompile(`([\w.-]+)["']?[ \t]*[:=>][ \t]*("[^"\n]*"|'[^'\n]*'|[^\s,;&<]+)`)
 	setting    = regexp.MustCompile(`(?m)^[ \t]*(?:export )?([\w.-]+)(?:[ \t]*=[ \t]*(\S.*)|[ \t]+(\S+)[ \t\r]*$)`)
 	// reference matches what a program replaces with a secret from elsewhere.
-	reference   = regexp.MustCompile(`^(\$\w*[{(].*[})]|\$[A-Z_]+|\{\{.*)$`)
-	userinfo    = regexp.MustCompile(`(?:://|^)[^\s:/@]*:([^\s/]+)@`)
+	reference = regexp.MustCompile(`^(\$\w*[{(].*[})]|\$[A-Z_]+|\{\{.*)$`)
+	// userinfo matches the password of a URL, or of a login without a scheme, as in app:PASSWORD@db.
+	userinfo = regexp.MustCompile(`(?:://|^)[^\s:/@]*:([^\s/]+)@`)
+	// unquoted matches a text up to white space, a quote or a comma. undelimited also ends at the signs of URLs
+	// and assignments, and at brackets.
 	unquoted    = regexp.MustCompile("[^\\s\"'`,]+")
 	undelimited = regexp.MustCompile("[^\\s\"'`,;:=@/\\\\&?(){}\\[\\]<>|]+")
 )
 
-func (g *guess) add(texts ...string) {
+// add notes texts as secrets, except for those that are too short, too common, or a variable such as ${PASSWORD}.
+func (g *secretFinder) add(texts ...string) {
 	for _, text := range texts {
 		text = strings.TrimSpace(text)
-		if len(text) >= shortest && !isCommon(text) && !reference.MatchString(text) {
+		if len(text) >= minLength && !isCommon(text) && !reference.MatchString(text) {
 			g.found = append(g.found, text)
 		}
 	}
 }
 
-// entry judges one value of a Secret.
-func (g *guess) entry(key, value string) {
+// scanEntry notes the secrets in one value of a Secret.
+func (g *secretFinder) scanEntry(key, value string) {
 	if !utf8.ValidString(value) {
+		// Binary data, such as a keystore, is secret as a whole.
 		g.add(value)
 		return
 	}
-	value = strings.TrimSpace(certificate.ReplaceAllString(value, ""))
+
+	// Certificates are public, and a value such as ${PASSWORD} only stands for a secret.
+	value = strings.TrimSpace(pemCertificate.ReplaceAllString(value, ""))
 	if IsVariable(value) {
 		return
 	}
+
+	// Most of a configuration file is no secret, so only some of its values count.
 	isJSON := strings.IndexAny(value, "{[") == 0 && json.Valid([]byte(value))
 	if isJSON || (strings.Contains(value, "\n") && structure.MatchString(value)) {
-		g.document(value)
+		g.scanDocument(value)
 		return
 	}
+
+	// This is a single value, or a list with one on each line. A harmless line can still contain a secret, as the
+	// URL of a Service can have a password.
 	for line := range strings.Lines(value) {
 		line = strings.TrimSpace(line)
-		if len(line) >= shortest && (isSecretEntry(key) || !g.isPublic(key, line)) {
+		if len(line) >= minLength && (isSecretEntry(key) || !g.isPublic(key, line)) {
 			g.found = append(g.found, line)
 		}
 		g.scan(line)
@@ -90,64 +109,76 @@ func (g *guess) entry(key, value string) {
 }
 
 // isPublic reports whether a whole value is harmless, given that its key does not suggest a secret.
-func (g *guess) isPublic(key, value string) bool {
+func (g *secretFinder) isPublic(key, value string) bool {
 	if address, err := url.Parse(value); err == nil && address.Host != "" {
-		// The secrets in such a URL are found one by one. Elsewhere, the address itself can be the secret.
+		// A URL within the cluster is harmless, apart from its password, which scan finds. A host without a dot
+		// counts as such. Outside the cluster, the address itself can be the secret, as that of a webhook is.
 		return g.isService(address.Hostname()) || !strings.Contains(address.Host, ".")
 	}
-	if isCommon(value) || isLoneWord(value) || measure.MatchString(value) || g.isName(value) {
+
+	// One ordinary word, a version or size, and a name that plans print anyway are harmless under any key.
+	if isCommon(value) || isLoneWord(value) || versionOrQuantity.MatchString(value) || g.isName(value) {
 		return true
 	}
+	// Under a key such as "username" or "host", so are several words, as in "shop-admin".
 	return isNameKey(key) && !looksRandom(value)
 }
 
-// document finds the secrets in a configuration file of any format.
-func (g *guess) document(text string) {
+// scanDocument finds the secrets in a configuration file of any format.
+func (g *secretFinder) scanDocument(text string) {
 	g.scan(text)
 	if len(text) >= largeText {
-		return
+		return // Such a file is not worth parsing.
 	}
+
+	// A parser also finds what the patterns miss, such as a password with spaces, or a list under the key "token".
 	decoder := yaml.NewDecoder(strings.NewReader(text))
 	for {
 		var content any
 		if decoder.Decode(&content) != nil {
-			return
+			return // That was the last document, or the file is neither YAML nor JSON.
 		}
 		g.add(Credentials(content)...)
 	}
 }
 
 // scan finds the secrets inside a text: by the key before them, by their place in a URL, or by their looks.
-func (g *guess) scan(text string) {
+func (g *secretFinder) scan(text string) {
 	g.add(urlPasswords(text)...)
+
 	for _, match := range setting.FindAllStringSubmatch(text, -1) {
 		if isSecretSetting(match[1]) {
+			// Only one group is set: the second for "key = value", and the third for "key value".
 			g.add(unquote(match[2] + match[3]))
 		}
 	}
-	g.assignments(text)
+	g.scanAssignments(text)
+
 	for _, field := range unquoted.FindAllString(text, -1) {
 		random := slices.DeleteFunc(undelimited.FindAllString(field, -1), func(part string) bool {
-			return len(part) < shortest || !looksRandom(part) || g.isName(part)
+			return len(part) < minLength || !looksRandom(part) || g.isName(part)
 		})
 		g.add(random...)
 		if len(random) > 0 && !strings.ContainsAny(field, ":{[") {
-			// The delimiters can be part of the secret, as in base64.
+			// Delimiters such as "/" and "=" can be part of the secret, as in base64. But with a colon or a bracket,
+			// the field is rather a URL or a piece of a document.
 			g.add(field)
 		}
 	}
 }
 
-// assignments finds the values behind keys that suggest a secret.
-func (g *guess) assignments(text string) {
+// scanAssignments finds the values behind keys that suggest a secret.
+func (g *secretFinder) scanAssignments(text string) {
 	for {
 		at := assignment.FindStringSubmatchIndex(text)
 		if at == nil {
 			return
 		}
+
 		key := text[at[2]:at[3]]
 		value := unquote(text[at[4]:at[5]])
 		next := at[5]
+		// Only a value that the first two cases have not taken is searched further.
 		switch {
 		case key == "auth":
 			// Docker stores "user:password" in base64.
@@ -156,6 +187,7 @@ func (g *guess) assignments(text string) {
 				g.add(value, password)
 			}
 		case isSecretSetting(key) && strings.IndexAny(value, "{[") != 0:
+			// A map or a list is no secret itself, as in secret: {name: login}.
 			g.add(value)
 		case len(value) < largeValue:
 			// The value can contain further keys, as the query of a URL does.
@@ -175,7 +207,7 @@ func unquote(value string) string {
 		return value[1 : len(value)-1]
 	}
 	if strings.ContainsAny(value, "{[(") {
-		return value
+		return value // The value opens a bracket, so a closing one can be its own.
 	}
 	return strings.TrimRight(value, `}])"'`)
 }
@@ -199,16 +231,17 @@ var (
 )
 
 // isName reports whether a text is printed anyway as a part of the ID of an object, or is the address of a Service.
-func (g *guess) isName(text string) bool {
+func (g *secretFinder) isName(text string) bool {
 	match := hostAndPort.FindStringSubmatch(text)
-	return hasWord(g.names, text) || match != nil && g.isService(match[1])
+	return hasWord(g.objectIDs, text) || match != nil && g.isService(match[1])
 }
 
-// isService reports whether a host is that of a Service or of one of its pods.
-func (g *guess) isService(host string) bool {
+// isService reports whether a host is that of a Service or of one of its pods. Either it ends like one, or
+// each of its labels is a word in the IDs of the objects, as in "cache.shop".
+func (g *secretFinder) isService(host string) bool {
 	isUnknown := func(label string) bool {
-		label = ordinal.ReplaceAllString(label, "")
-		return label == "" || !hasWord(g.names, label)
+		label = ordinal.ReplaceAllString(label, "") // The pod cache-0 belongs to the StatefulSet cache.
+		return label == "" || !hasWord(g.objectIDs, label)
 	}
 	return inCluster.MatchString(host) || !slices.ContainsFunc(strings.Split(host, "."), isUnknown)
 }
@@ -222,6 +255,7 @@ var (
 
 // isSecretEntry reports whether a key of a Secret suggests a secret. Most do, so it accepts more than [IsCredential].
 func isSecretEntry(key string) bool {
+	// "auth-username" has a suspicious word, but ends like the key of a name.
 	return IsCredential(key) || (secretEntry.MatchString(snakeCase(key)) && !isNameKey(key))
 }
 

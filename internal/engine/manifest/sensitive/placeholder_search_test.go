@@ -68,6 +68,20 @@ func TestRestrictedValuesWeakenNoOtherMask(t *testing.T) {
 	}
 }
 
+// A plain word may be a choice, such as the type of a database. Under the key "password", it is none.
+func TestARestrictedPasswordIsMaskedInsideAText(t *testing.T) {
+	in := secretly(t, map[string]string{
+		"templates/x.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: x},
+  data: {url: "db://app:{{ .Values.password }}@db", type: {{ .Values.type }}, image: "postgres:16"}}`,
+		"values.schema.json": `{"properties":{"password":{"pattern":"^correct"},"type":{"enum":["postgres"]}}}`,
+	}, nil, map[string]any{"password": "correcthorsebattery", "type": "postgres"})
+
+	want := map[string][]string{"ConfigMap/x": {"/data/type", "/data/url"}}
+	if diff := cmp.Diff(want, found(mustRender(t, in))); diff != "" {
+		t.Errorf("secret leaves (-want +got):\n%s", diff)
+	}
+}
+
 // countingFS counts how often the templates are read: once a rendering.
 type countingFS struct {
 	fs.FS

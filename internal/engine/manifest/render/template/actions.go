@@ -28,7 +28,12 @@ func HasActions(files fs.FS) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
 		text, err := fs.ReadFile(files, name)
 		text = object.UTF8(text)
-		return err != nil || path.Base(name) != ConfigFile &&
-			slices.ContainsFunc(delimiters, func(left string) bool { return bytes.Contains(text, []byte(left)) })
+		if err != nil {
+			return true
+		}
+		if path.Base(name) == ConfigFile {
+			return false
+		}
+		return slices.ContainsFunc(delimiters, func(left string) bool { return bytes.Contains(text, []byte(left)) })
 	})
 }

@@ -125,7 +125,8 @@ func seq(sprig func(...int) string) func(...any) (string, error) {
 func indent(sprig func(int, string) string) func(any, string) (string, error) {
 	return func(spaces any, text string) (string, error) {
 		n, err := counted(spaces, maxItems)
-		if err == nil && n > maxOutput/(strings.Count(text, "\n")+1) {
+		lines := strings.Count(text, "\n") + 1
+		if err == nil && n > maxOutput/lines {
 			err = errTooLong
 		}
 		if err == nil && n < 0 {
@@ -137,7 +138,9 @@ func indent(sprig func(int, string) string) func(any, string) (string, error) {
 
 func join(sprig func(string, any) string) func(string, any) (string, error) {
 	return func(separator string, list any) (string, error) {
-		if v := reflect.ValueOf(list); v.IsValid() && (v.Kind() == reflect.Slice || v.Kind() == reflect.Array) && v.Len() > 0 && len(separator) > maxOutput/v.Len() {
+		v := reflect.ValueOf(list)
+		isList := v.IsValid() && (v.Kind() == reflect.Slice || v.Kind() == reflect.Array)
+		if isList && v.Len() > 0 && len(separator) > maxOutput/v.Len() {
 			return "", errTooLong
 		}
 		return bounded(sprig(separator, list))

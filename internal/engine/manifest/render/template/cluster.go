@@ -35,7 +35,9 @@ func apiResources(versions []string) []*metav1.APIResourceList {
 		served := text
 		kind := ""
 		parts := strings.Split(text, "/")
-		if len(parts) == 3 || len(parts) == 2 && apiVersion.MatchString(parts[0]) && !apiVersion.MatchString(parts[1]) {
+		isKindOfGroup := len(parts) == 3
+		isCoreKind := len(parts) == 2 && apiVersion.MatchString(parts[0]) && !apiVersion.MatchString(parts[1])
+		if isKindOfGroup || isCoreKind {
 			kind = parts[len(parts)-1]
 			served = strings.TrimSuffix(text, "/"+kind)
 		}

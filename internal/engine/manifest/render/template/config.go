@@ -52,16 +52,17 @@ func readConfig(in Input, folder string) (config, error) {
 func (c *config) set(key string, value any) error {
 	texts := map[string]*string{"templateSuffix": &c.suffix, "leftTemplateDelimiter": &c.left, "rightTemplateDelimiter": &c.right}
 	lists := map[string]*[]string{"includedFiles": &c.includedFiles, "includedKustomizations": &c.includedKustomizations}
-	ok := value == nil
+	isNull := value == nil
+	ok := isNull
 	switch {
-	case texts[key] != nil && !ok:
+	case texts[key] != nil && !isNull:
 		*texts[key], ok = value.(string)
 		if key == "templateSuffix" && strings.Contains(c.suffix, "/") {
 			return fmt.Errorf("templateSuffix: %q contains a slash, but it must be the end of a file name", c.suffix)
 		}
-	case lists[key] != nil && !ok:
+	case lists[key] != nil && !isNull:
 		*lists[key], ok = stringList(value)
-	case key == "values" && !ok:
+	case key == "values" && !isNull:
 		c.values, ok = value.(map[string]any)
 	case texts[key] == nil && lists[key] == nil && key != "values":
 		return fmt.Errorf("the setting %q does not exist. The settings are includedFiles, includedKustomizations, "+
@@ -84,7 +85,8 @@ func stringList(value any) ([]string, bool) {
 	texts := make([]string, len(items))
 	for i, item := range items {
 		text, isText := item.(string)
-		texts[i], ok = text, ok && isText
+		texts[i] = text
+		ok = ok && isText
 	}
 	return texts, ok
 }

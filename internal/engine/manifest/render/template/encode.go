@@ -45,7 +45,8 @@ func toYAML(value any) (string, error) {
 func fitsYAML(value any) error {
 	for _, leaf := range jsonvalue.Leaves(value) {
 		if number, ok := leaf.(json.Number); ok {
-			if _, err := strconv.ParseUint(strings.TrimPrefix(number.String(), "-"), 10, 64); errors.Is(err, strconv.ErrRange) {
+			digits := strings.TrimPrefix(number.String(), "-")
+			if _, err := strconv.ParseUint(digits, 10, 64); errors.Is(err, strconv.ErrRange) {
 				return fmt.Errorf("number %s does not fit into 64 bits: make it a string", number)
 			}
 		}

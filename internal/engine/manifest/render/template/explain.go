@@ -108,18 +108,22 @@ var (
 
 // reworded explains common mistakes without Go terms.
 func reworded(text, context string) string {
-	if strings.HasSuffix(context, "...") || !strings.HasPrefix(context, ".") && !strings.HasPrefix(context, "$") {
+	looksShortened := strings.HasSuffix(context, "...")
+	isFieldOrVariable := strings.HasPrefix(context, ".") || strings.HasPrefix(context, "$")
+	if looksShortened || !isFieldOrVariable {
 		context = ""
 	} else {
 		context += ": "
 	}
-	if match := noEntry.FindStringSubmatch(text); match != nil && match[1] == "Values" {
+	missingKey := noEntry.FindStringSubmatch(text)
+	if missingKey != nil && missingKey[1] == "Values" {
 		if value, ok := strings.CutPrefix(context, ".Values."); ok {
 			return fmt.Sprintf("%sremove .Values, as in {{ .%s }}", context, strings.TrimSuffix(value, ": "))
 		}
 		return context + "remove .Values, as in {{ .replicas }}"
-	} else if match != nil {
-		return fmt.Sprintf("%sthe value %q does not exist. If it is optional, use if or default", context, match[1])
+	}
+	if missingKey != nil {
+		return fmt.Sprintf("%sthe value %q does not exist. If it is optional, use if or default", context, missingKey[1])
 	}
 	if match := ofNil.FindStringSubmatch(text); match != nil {
 		return fmt.Sprintf("%s%q cannot be read, because the value that should contain it is null", context, match[1])
@@ -130,6 +134,11 @@ func reworded(text, context string) string {
 	if match := noFunction.FindStringSubmatch(text); match != nil {
 		return fmt.Sprintf("the function %q does not exist", match[1])
 	}
-	return context + strings.NewReplacer("map[string]interface {}", "map", "[]interface {}", "list", "interface {}", "value", "<nil>",
-		"null").Replace(text)
+	goTerms := strings.NewReplacer(
+		"map[string]interface {}", "map",
+		"[]interface {}", "list",
+		"interface {}", "value",
+		"<nil>", "null",
+	)
+	return context + goTerms.Replace(text)
 }

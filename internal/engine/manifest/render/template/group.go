@@ -104,7 +104,8 @@ func (s *set) executeAll(ctx context.Context) []error {
 func (g *group) kustomization(outputs []*output) []*output {
 	var resources []string
 	for _, out := range outputs {
-		base, name := path.Base(out.name), g.relative(out.name)
+		base := path.Base(out.name)
+		name := g.relative(out.name)
 		if path.Dir(out.name) == g.folder && slices.Contains(g.in.KustomizationFiles, base) {
 			return nil
 		}

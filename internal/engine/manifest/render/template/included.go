@@ -33,10 +33,11 @@ func (g *group) matching(entry string) ([]string, error) {
 	if path.IsAbs(entry) || !fs.ValidPath(target) {
 		return nil, fmt.Errorf("%q is outside the source. Use a source that contains both, and set path", entry)
 	}
-	if info, err := fs.Stat(g.in.FS, target); err == nil && !info.IsDir() {
+	if info, err := fs.Stat(g.in.FS, target); err == nil {
+		if info.IsDir() {
+			return filesBelow(g.in.FS, target)
+		}
 		return []string{target}, nil
-	} else if err == nil {
-		return filesBelow(g.in.FS, target)
 	}
 	if !strings.ContainsAny(entry, "*?[{") {
 		return nil, fmt.Errorf("%q does not exist", entry)

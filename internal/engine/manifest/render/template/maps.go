@@ -31,7 +31,8 @@ func mapFunctions(sprig template.FuncMap, s *set) template.FuncMap {
 			s.run.changed = true
 			arguments := []reflect.Value{reflect.ValueOf(to)}
 			for _, source := range from {
-				if reflect.ValueOf(source).Pointer() != reflect.ValueOf(to).Pointer() && holds(source, to) {
+				isSameMap := reflect.ValueOf(source).Pointer() == reflect.ValueOf(to).Pointer()
+				if !isSameMap && holds(source, to) {
 					return nil, errCircle
 				}
 				arguments = append(arguments, reflect.ValueOf(source))
@@ -61,12 +62,17 @@ type search struct {
 
 func (h search) in(value any) bool {
 	v := reflect.ValueOf(value)
-	if kind := v.Kind(); kind != reflect.Map && kind != reflect.Slice || v.Len() == 0 {
-		return kind == reflect.Map && v.Pointer() == h.wanted
+	isWanted := v.Kind() == reflect.Map && v.Pointer() == h.wanted
+	isCollection := v.Kind() == reflect.Map || v.Kind() == reflect.Slice
+	if !isCollection || v.Len() == 0 {
+		return isWanted
 	}
 	key := [2]uintptr{v.Pointer(), uintptr(v.Len())}
-	if h.seen[key] || v.Kind() == reflect.Map && v.Pointer() == h.wanted {
-		return !h.seen[key]
+	if h.seen[key] {
+		return false
+	}
+	if isWanted {
+		return true
 	}
 	h.seen[key] = true
 	switch items := value.(type) {

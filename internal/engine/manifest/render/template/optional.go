@@ -115,7 +115,9 @@ func optionalField(text string, owner any, field string) (any, error) {
 		}
 		return found.Interface(), nil
 	}
-	if method := value.MethodByName(field); method.IsValid() && method.Type().NumIn() == 0 && method.Type().NumOut() == 1 {
+	method := value.MethodByName(field)
+	isGetter := method.IsValid() && method.Type().NumIn() == 0 && method.Type().NumOut() == 1
+	if isGetter {
 		return method.Call(nil)[0].Interface(), nil
 	}
 	value = reflect.Indirect(value)

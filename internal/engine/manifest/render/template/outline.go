@@ -26,7 +26,8 @@ func Outlines(in Input) (map[string][]byte, error) {
 	outlines := map[string][]byte{}
 	for _, g := range groups {
 		for _, source := range g.files {
-			if !slices.Contains(in.KustomizationFiles, path.Base(strings.TrimSuffix(source, g.config.suffix))) {
+			outputName := path.Base(strings.TrimSuffix(source, g.config.suffix))
+			if !slices.Contains(in.KustomizationFiles, outputName) {
 				continue
 			}
 			text, err := fs.ReadFile(in.FS, source)
@@ -40,6 +41,8 @@ func Outlines(in Input) (map[string][]byte, error) {
 }
 
 func (c config) blanked(text []byte) []byte {
-	action := regexp.MustCompile(`(?s)` + regexp.QuoteMeta(cmp.Or(c.left, "{{")) + `.*?` + regexp.QuoteMeta(cmp.Or(c.right, "}}")))
+	left := regexp.QuoteMeta(cmp.Or(c.left, "{{"))
+	right := regexp.QuoteMeta(cmp.Or(c.right, "}}"))
+	action := regexp.MustCompile(`(?s)` + left + `.*?` + right)
 	return onlyBlanks.ReplaceAll(action.ReplaceAll(text, []byte(Blank)), nil)
 }

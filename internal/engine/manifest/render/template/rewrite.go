@@ -98,7 +98,8 @@ func (r *rewriter) action(function string, pos parse.Pos) parse.Node {
 
 func (r *rewriter) call(function string, pos parse.Pos) *parse.CommandNode {
 	name := parse.NewIdentifier(function).SetPos(pos)
-	return &parse.CommandNode{NodeType: parse.NodeCommand, Pos: pos, Args: []parse.Node{name, number(r.file, pos), number(r.line(pos), pos)}}
+	args := []parse.Node{name, number(r.file, pos), number(r.line(pos), pos)}
+	return &parse.CommandNode{NodeType: parse.NodeCommand, Pos: pos, Args: args}
 }
 
 func number(value int, pos parse.Pos) parse.Node {

@@ -120,7 +120,8 @@ func (s *set) trees(name, text string) (trees map[string]*parse.Tree, err error)
 		left = "{{"
 	}
 	if !strings.Contains(text, left) {
-		root := &parse.ListNode{NodeType: parse.NodeList, Nodes: []parse.Node{&parse.TextNode{NodeType: parse.NodeText, Text: []byte(text)}}}
+		wholeText := &parse.TextNode{NodeType: parse.NodeText, Text: []byte(text)}
+		root := &parse.ListNode{NodeType: parse.NodeList, Nodes: []parse.Node{wholeText}}
 		return map[string]*parse.Tree{name: {Name: name, ParseName: name, Root: root}}, nil
 	}
 	if len(text) > maxTemplate {

@@ -51,7 +51,8 @@ func (c call) madeOf() string {
 // secrets, this follows from the identity.
 func (c call) fits(result json.RawMessage) bool {
 	places := secretArguments[c.function]
-	if !slices.ContainsFunc(places, func(place int) bool { return c.made[place] == "" }) {
+	hasOtherSecret := slices.ContainsFunc(places, func(place int) bool { return c.made[place] == "" })
+	if !hasOtherSecret {
 		return true
 	}
 	var text string
@@ -123,7 +124,10 @@ func (c certificate) hasKey(key string) bool {
 func (c certificate) isSignedBy(ca certificate) bool {
 	own := c.parsed()
 	signer := ca.parsed()
-	return own != nil && signer != nil && signer.CheckSignature(own.SignatureAlgorithm, own.RawTBSCertificate, own.Signature) == nil
+	if own == nil || signer == nil {
+		return false
+	}
+	return signer.CheckSignature(own.SignatureAlgorithm, own.RawTBSCertificate, own.Signature) == nil
 }
 
 // parsed returns the parsed certificate; nil if it is not valid.

@@ -29,7 +29,9 @@ func (s *Session) storedWhere(call string, matches func(identity string) bool) [
 	file, _, _ := strings.Cut(call, "#")
 	var found []string
 	for identity := range s.stored {
-		if other, _, _ := strings.Cut(identity, "#"); (other == file || !s.files[other]) && matches(identity) {
+		storedFile, _, _ := strings.Cut(identity, "#")
+		fileIsGone := !s.files[storedFile]
+		if (storedFile == file || fileIsGone) && matches(identity) {
 			found = append(found, identity)
 		}
 	}

@@ -19,7 +19,7 @@ type texts map[string]string
 // order is used, so that the result is always the same.
 func (t texts) add(identity string, value component.GeneratedValue) {
 	var text string
-	if json.Unmarshal(value.Value, &text) != nil {
+	if err := json.Unmarshal(value.Value, &text); err != nil {
 		found := certificateOf(value.Value)
 		t.addText(found.Cert, identity)
 		if !strings.HasSuffix(value.Function, "WithKey") { // otherwise the key is that of another value
@@ -31,7 +31,9 @@ func (t texts) add(identity string, value component.GeneratedValue) {
 
 func (t texts) addText(text, identity string) {
 	text = strings.TrimSpace(text)
-	if known, ok := t[text]; len(text) >= shortestSecret && (!ok || identity < known) {
+	known, ok := t[text]
+	comesFirst := !ok || identity < known
+	if len(text) >= shortestSecret && comesFirst {
 		t[text] = identity
 	}
 }

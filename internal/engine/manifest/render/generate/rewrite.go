@@ -79,9 +79,11 @@ func (r *rewriter) list(list *parse.ListNode) {
 				break
 			}
 			site := r.sites.at(n.Pos)
-			enter := r.call(n.Pos, "enter", append([]parse.Node{text(n.Pos, site), text(n.Pos, n.Name)}, r.items(n.Pos)...)...)
+			arguments := append([]parse.Node{text(n.Pos, site), text(n.Pos, n.Name)}, r.items(n.Pos)...)
+			enter := r.call(n.Pos, "enter", arguments...)
 			r.pipe(n.Pipe, site)
-			nodes = append(nodes, assign(n.Pos, "$_", enter), node, assign(n.Pos, "$_", r.call(n.Pos, "leave", text(n.Pos, ""))))
+			leave := r.call(n.Pos, "leave", text(n.Pos, ""))
+			nodes = append(nodes, assign(n.Pos, "$_", enter), node, assign(n.Pos, "$_", leave))
 			continue
 		}
 		nodes = append(nodes, node)
@@ -170,7 +172,8 @@ func (r *rewriter) pipe(pipe *parse.PipeNode, site string) {
 	commands := make([]*parse.CommandNode, 0, len(pipe.Cmds))
 	for _, command := range pipe.Cmds {
 		commands = append(commands, command)
-		if r.command(command, site) {
+		includes := r.command(command, site)
+		if includes {
 			commands = append(commands, r.call(command.Pos, "leave"))
 		}
 	}
@@ -185,11 +188,12 @@ func (r *rewriter) command(command *parse.CommandNode, site string) (includes bo
 	if isCall && function.Ident == "set" && len(command.Args) > 1 {
 		site += " " + r.sites.word(command.Args[1].Position())
 	}
+	isInternalCall := isCall && strings.HasPrefix(function.Ident, "_")
 	for i, argument := range command.Args {
 		if i > 0 || !isCall {
 			command.Args[i] = r.argument(argument, site)
 		}
-		if constant, ok := argument.(*parse.StringNode); ok && !(isCall && strings.HasPrefix(function.Ident, "_")) {
+		if constant, ok := argument.(*parse.StringNode); ok && !isInternalCall {
 			site += " " + constant.Text // what a value is for often stands in front of it
 		}
 	}
@@ -207,7 +211,8 @@ func (r *rewriter) command(command *parse.CommandNode, site string) (includes bo
 		command.Args[1] = pipeOf(pos, r.call(pos, "rewrite", command.Args[1]))
 	case KindOf(function.Ident) != Repeatable:
 		wholeNumbers(command.Args[1:])
-		command.Args = append([]parse.Node{parse.NewIdentifier("call").SetPos(pos), r.function(function, own)}, command.Args[1:]...)
+		replacement := []parse.Node{parse.NewIdentifier("call").SetPos(pos), r.function(function, own)}
+		command.Args = append(replacement, command.Args[1:]...)
 	}
 	return false
 }
@@ -255,7 +260,8 @@ func (r *rewriter) items(pos parse.Pos) []parse.Node {
 // call returns the call of a helper.
 func (r *rewriter) call(pos parse.Pos, helper string, arguments ...parse.Node) *parse.CommandNode {
 	r.used = true
-	return command(pos, append([]parse.Node{parse.NewIdentifier("call").SetPos(pos), named(pos, variable, helper)}, arguments...)...)
+	callee := []parse.Node{parse.NewIdentifier("call").SetPos(pos), named(pos, variable, helper)}
+	return command(pos, append(callee, arguments...)...)
 }
 
 // wholeNumbers removes the fraction of constants like 365.0. Functions only accept them as whole

@@ -120,7 +120,8 @@ func (s *Session) begin(file string) string {
 func (s *Session) enter(site, name string, items ...any) string {
 	outer := s.frames[len(s.frames)-1]
 	inner := &frame{file: outer.file, outer: outer.outer, calls: map[string]int{}}
-	inner.path = append(slices.Clone(outer.path), outer.numbered(digest([]any{site, name, itemNames(items)})))
+	inclusion := outer.numbered(digest([]any{site, name, itemNames(items)}))
+	inner.path = append(slices.Clone(outer.path), inclusion)
 	if inner.outer == "" {
 		inner.outer = digest([]any{site, itemNames(items)})
 	}

@@ -150,10 +150,11 @@ func (s *sites) object(pos int) string {
 	if next, _ := slices.BinarySearch(s.separators, pos); next < len(s.separators) {
 		end = s.separators[next]
 	}
-	name, known := s.names[[2]int{start, end}]
+	document := [2]int{start, end}
+	name, known := s.names[document]
 	if !known {
 		name = nameIn(s.text[start:end])
-		s.names[[2]int{start, end}] = name
+		s.names[document] = name
 	}
 	return name
 }
@@ -232,6 +233,8 @@ func (s *sites) call(pos parse.Pos) string {
 	depth := 0
 	quote := rune(0)
 	for at, char := range text {
+		endsCommand := char == ')' || (char == '|' && depth == 0)
+		endsAction := strings.HasPrefix(text[at:], "}}") || strings.HasPrefix(text[at:], " -}}")
 		switch {
 		case char == '\n' || at > most:
 			return strings.TrimSpace(text[:at]) + "…"
@@ -245,7 +248,7 @@ func (s *sites) call(pos parse.Pos) string {
 			depth++
 		case char == ')' && depth > 0:
 			depth--
-		case char == ')' || char == '|' && depth == 0 || strings.HasPrefix(text[at:], "}}") || strings.HasPrefix(text[at:], " -}}"):
+		case endsCommand || endsAction:
 			return strings.TrimSpace(text[:at])
 		}
 	}

@@ -37,7 +37,7 @@ func Calls(text, left string) map[Kind]bool {
 // words yields the words of an action that can be functions.
 func words(action string) func(yield func(string) bool) {
 	isWord := func(c byte) bool {
-		return c == '_' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
+		return c == '_' || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
 	}
 	return func(yield func(string) bool) {
 		for at := 0; at < len(action); at++ {
@@ -45,7 +45,11 @@ func words(action string) func(yield func(string) bool) {
 			for at < len(action) && isWord(action[at]) {
 				at++
 			}
-			if start < at && (start == 0 || !strings.ContainsRune(".$", rune(action[start-1]))) && !yield(action[start:at]) {
+			isFieldOrVariable := start > 0 && strings.ContainsRune(".$", rune(action[start-1]))
+			if start == at || isFieldOrVariable {
+				continue
+			}
+			if !yield(action[start:at]) {
 				return
 			}
 		}
@@ -98,7 +102,8 @@ func protectBraces(list *parse.ListNode) {
 			whole := strings.TrimRight(string(n.Text), "{")
 			if braces := string(n.Text[len(whole):]); braces != "" {
 				n.Text = []byte(whole)
-				nodes = append(nodes, &parse.ActionNode{NodeType: parse.NodeAction, Pos: n.Pos, Pipe: pipeOf(n.Pos, command(n.Pos, text(n.Pos, braces)))})
+				printBraces := pipeOf(n.Pos, command(n.Pos, text(n.Pos, braces)))
+				nodes = append(nodes, &parse.ActionNode{NodeType: parse.NodeAction, Pos: n.Pos, Pipe: printBraces})
 			}
 		case *parse.IfNode:
 			protectBraces(n.List)

@@ -43,7 +43,8 @@ func (s *Session) generateAnother(c call, arguments []reflect.Value) (results []
 	const attempts = 40
 	for range attempts {
 		results = s.generate(c.function, arguments)
-		if text, err := json.Marshal(results[0].Interface()); err != nil || !bytes.Equal(text, s.avoided[c.identity].Value) {
+		text, err := json.Marshal(results[0].Interface())
+		if err != nil || !bytes.Equal(text, s.avoided[c.identity].Value) {
 			break
 		}
 	}

@@ -49,7 +49,7 @@ func (j *Journal) Watch(in Input) Input {
 func (j *Journal) add(function string, arguments, results []reflect.Value) {
 	call := Call{Function: function}
 	question := &encoder{sorted: true}
-	if question.encode(arguments...) == nil {
+	if err := question.encode(arguments...); err == nil {
 		call.Arguments = question.text
 		call.Answer, _ = digestOf(results...)
 	}

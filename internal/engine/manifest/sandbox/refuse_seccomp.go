@@ -18,7 +18,9 @@ var refused = append([]uint32{
 // refuseSystemCalls makes the kernel refuse these calls permanently, in all threads. If the kernel
 // cannot do that, the other restrictions of [confine] must be sufficient.
 func refuseSystemCalls() {
-	const architecture, number = 4, 0 // of the call, in what the filter sees
+	const architecture = 4 // of the call, in what the filter sees
+	const number = 0
+	const x32Bit = 0x40000000
 	load := func(offset uint32) unix.SockFilter {
 		return unix.SockFilter{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, K: offset}
 	}
@@ -29,7 +31,7 @@ func refuseSystemCalls() {
 	filter := []unix.SockFilter{
 		load(architecture), {Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, Jt: 1, K: auditArchitecture}, denied,
 		// Above are the calls of another set of numbers.
-		load(number), {Code: unix.BPF_JMP | unix.BPF_JGE | unix.BPF_K, Jf: 1, K: 0x40000000}, denied,
+		load(number), {Code: unix.BPF_JMP | unix.BPF_JGE | unix.BPF_K, Jf: 1, K: x32Bit}, denied,
 	}
 	for _, call := range refused {
 		filter = append(filter, unix.SockFilter{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, Jf: 1, K: call}, denied)

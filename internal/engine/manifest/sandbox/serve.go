@@ -75,7 +75,9 @@ func watchMemory(most uint64) *time.Ticker {
 		used := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 		for range watch.C {
 			metrics.Read(used)
-			if used[0].Value.Uint64()-used[1].Value.Uint64() > most {
+			total := used[0].Value.Uint64()
+			released := used[1].Value.Uint64()
+			if total-released > most {
 				os.Exit(exitMemory)
 			}
 		}
@@ -179,7 +181,9 @@ func (s *server) call(number uint64, function reflect.Type, arguments []reflect.
 		s.send(aCall, call.text)
 		err = (&decoder{text: <-s.answers}).decode(results...)
 	}
-	if last := len(results) - 1; err != nil && last >= 0 && function.Out(last) == errorType {
+	last := len(results) - 1
+	returnsError := last >= 0 && function.Out(last) == errorType
+	if err != nil && returnsError {
 		results[last].Set(reflect.ValueOf(err))
 	}
 	return results

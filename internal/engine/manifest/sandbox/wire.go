@@ -24,6 +24,9 @@ var dynamic = []reflect.Type{
 	reflect.TypeFor[int](), reflect.TypeFor[[]string](), reflect.TypeFor[map[string]string](), reflect.TypeFor[[]map[string]any](),
 }
 
+// mapTag is the index of map[string]any in [dynamic].
+const mapTag = 6
+
 // typedErrors are the errors that callers look for by type, and knownErrors are those that they
 // compare with. For all others, only the text and the wrapped errors are kept.
 var (
@@ -184,7 +187,7 @@ func (e *encoder) any(value any) error {
 		if e.sorted {
 			break
 		}
-		e.number(6)
+		e.number(mapTag)
 		e.length(reflect.ValueOf(v))
 		if v == nil {
 			return nil
@@ -226,7 +229,8 @@ func (e *encoder) err(err error) error {
 			return e.value(reflect.ValueOf(err).Elem())
 		}
 	}
-	if joined, ok := err.(interface{ Unwrap() []error }); ok && errors.Join(joined.Unwrap()...).Error() == err.Error() {
+	joined, wrapsSeveral := err.(interface{ Unwrap() []error })
+	if wrapsSeveral && errors.Join(joined.Unwrap()...).Error() == err.Error() {
 		e.number(joinedErrors)
 		return e.value(reflect.ValueOf(joined.Unwrap()))
 	}

@@ -65,10 +65,16 @@ func Tree(files map[string]Node, folders ...string) Node {
 		return Node{name: name, list: func() ([]Node, error) { return entries[name], nil }}
 	}
 	add := func(name string, entry Node) {
-		for known := false; !known; entry = folder(name) {
-			entry.name, name = path.Base(name), path.Dir(name)
-			_, known = entries[name]
-			entries[name] = append(entries[name], entry)
+		for {
+			entry.name = path.Base(name)
+			parent := path.Dir(name)
+			_, parentExists := entries[parent]
+			entries[parent] = append(entries[parent], entry)
+			if parentExists {
+				return
+			}
+			name = parent
+			entry = folder(parent)
 		}
 	}
 	for name, file := range files {

@@ -17,73 +17,76 @@ func boundedFunctions(sprig template.FuncMap) template.FuncMap {
 	randBytes := sprig["randBytes"].(func(int) (string, error))
 	functions := template.FuncMap{
 		"until": func(count any) ([]int, error) {
-			n, err := counted(count, maxItems)
-			return onlyIf(err, func() []int { return until(n) })
+			n, err := toIntWithin(count, maxItems)
+			return unlessFailed(err, func() []int { return until(n) })
 		},
 		"untilStep": func(start, stop, step any) ([]int, error) {
-			n, err := integers(start, stop, step)
+			n, err := toInts(start, stop, step)
 			if err == nil {
 				err = checkSteps(n[0], n[1], n[2])
 			}
-			return onlyIf(err, func() []int { return untilStep(n[0], n[1], n[2]) })
+			return unlessFailed(err, func() []int { return untilStep(n[0], n[1], n[2]) })
 		},
-		"seq": seq(sprig["seq"].(func(...int) string)),
+		"seq": boundedSeq(sprig["seq"].(func(...int) string)),
 		"repeat": func(count any, text string) (string, error) {
-			n, err := counted(count, maxOutput)
+			n, err := toIntWithin(count, maxOutput)
+			// The limit is divided, because the product could overflow.
 			if err == nil && n > 0 && len(text) > maxOutput/n {
 				err = errTooLong
 			}
-			return onlyIf(err, func() string { return strings.Repeat(text, max(n, 0)) })
+			return unlessFailed(err, func() string { return strings.Repeat(text, max(n, 0)) })
 		},
-		"indent":  indent(sprig["indent"].(func(int, string) string)),
-		"nindent": indent(sprig["nindent"].(func(int, string) string)),
+		"indent":  boundedIndent(sprig["indent"].(func(int, string) string)),
+		"nindent": boundedIndent(sprig["nindent"].(func(int, string) string)),
 		"replace": func(old, with, text string) (string, error) {
-			if grown := strings.Count(text, old); grown > 0 && len(with) > maxOutput/grown {
+			if matches := strings.Count(text, old); matches > 0 && len(with) > maxOutput/matches {
 				return "", errTooLong
 			}
 			return strings.ReplaceAll(text, old, with), nil
 		},
-		"concat": concat(sprig["concat"]),
-		"join":   join(sprig["join"].(func(string, any) string)),
+		"concat": boundedConcat(sprig["concat"]),
+		"join":   boundedJoin(sprig["join"].(func(string, any) string)),
 		"randBytes": func(count any) (string, error) {
-			n, err := counted(count, maxItems)
+			n, err := toIntWithin(count, maxItems)
 			if err != nil {
 				return "", err
 			}
 			return randBytes(max(n, 0))
 		},
 	}
+
 	for _, name := range []string{"randAlpha", "randAlphaNum", "randAscii", "randNumeric"} {
 		random := sprig[name].(func(int) string)
 		functions[name] = func(count any) (string, error) {
-			n, err := counted(count, maxItems)
-			return onlyIf(err, func() string { return random(max(n, 0)) })
+			n, err := toIntWithin(count, maxItems)
+			return unlessFailed(err, func() string { return random(max(n, 0)) })
 		}
 	}
 	return functions
 }
 
-func onlyIf[T any](err error, make func() T) (T, error) {
+// unlessFailed returns the error of a check, or else the result of compute.
+func unlessFailed[T any](err error, compute func() T) (T, error) {
 	if err != nil {
 		var nothing T
 		return nothing, err
 	}
-	return make(), nil
+	return compute(), nil
 }
 
-// counted converts a value to a number with a limit.
-func counted(value any, most int) (int, error) {
-	n, err := integer(value)
-	if err == nil && (n > most || n < -most) {
-		err = fmt.Errorf("%d exceeds the limit of %d", n, most)
+// toIntWithin converts a value to a whole number from -limit to limit.
+func toIntWithin(value any, limit int) (int, error) {
+	n, err := toInt(value)
+	if err == nil && (n > limit || n < -limit) {
+		err = fmt.Errorf("%d exceeds the limit of %d", n, limit)
 	}
 	return n, err
 }
 
-func integers(values ...any) ([]int, error) {
+func toInts(values ...any) ([]int, error) {
 	numbers := make([]int, len(values))
 	for i, value := range values {
-		number, err := integer(value)
+		number, err := toInt(value)
 		if err != nil {
 			return nil, err
 		}
@@ -103,11 +106,11 @@ func checkSteps(start, stop, step int) error {
 	return nil
 }
 
-// seq works like the command of that name. Its arguments are the last number, the first and the
-// last, or the first, the step and the last.
-func seq(sprig func(...int) string) func(...any) (string, error) {
+// boundedSeq limits the length of sprig's seq, which works like the Unix command. Its arguments are LAST, FIRST LAST,
+// or FIRST STEP LAST. For a step of 0 or another number of arguments, sprig returns an empty string.
+func boundedSeq(sprig func(...int) string) func(...any) (string, error) {
 	return func(values ...any) (string, error) {
-		n, err := integers(values...)
+		n, err := toInts(values...)
 		switch {
 		case err != nil:
 			return "", err
@@ -118,13 +121,15 @@ func seq(sprig func(...int) string) func(...any) (string, error) {
 		case len(n) == 3 && n[1] != 0:
 			err = checkSteps(n[0], n[2], n[1])
 		}
-		return onlyIf(err, func() string { return sprig(n...) })
+		return unlessFailed(err, func() string { return sprig(n...) })
 	}
 }
 
-func indent(sprig func(int, string) string) func(any, string) (string, error) {
+// boundedIndent wraps sprig's indent or nindent. It refuses a negative number of spaces, and one that alone would
+// make the text too large.
+func boundedIndent(sprig func(int, string) string) func(any, string) (string, error) {
 	return func(spaces any, text string) (string, error) {
-		n, err := counted(spaces, maxItems)
+		n, err := toIntWithin(spaces, maxItems)
 		lines := strings.Count(text, "\n") + 1
 		if err == nil && n > maxOutput/lines {
 			err = errTooLong
@@ -132,22 +137,25 @@ func indent(sprig func(int, string) string) func(any, string) (string, error) {
 		if err == nil && n < 0 {
 			err = fmt.Errorf("%d is not a valid number of spaces", n)
 		}
-		return onlyIf(err, func() string { return sprig(n, text) })
+		return unlessFailed(err, func() string { return sprig(n, text) })
 	}
 }
 
-func join(sprig func(string, any) string) func(string, any) (string, error) {
+// boundedJoin limits the result of sprig's join. It checks the separators first, because a long one in a long list
+// would take the memory before the result can be measured.
+func boundedJoin(sprig func(string, any) string) func(string, any) (string, error) {
 	return func(separator string, list any) (string, error) {
 		v := reflect.ValueOf(list)
 		isList := v.IsValid() && (v.Kind() == reflect.Slice || v.Kind() == reflect.Array)
 		if isList && v.Len() > 0 && len(separator) > maxOutput/v.Len() {
 			return "", errTooLong
 		}
-		return bounded(sprig(separator, list))
+		return limitLength(sprig(separator, list))
 	}
 }
 
-func concat(sprig any) func(...any) (any, error) {
+// boundedConcat limits the number of items that sprig's concat returns. It also refuses null, for which sprig panics.
+func boundedConcat(sprig any) func(...any) (any, error) {
 	function := reflect.ValueOf(sprig)
 	return func(lists ...any) (any, error) {
 		items := 0
@@ -161,6 +169,7 @@ func concat(sprig any) func(...any) (any, error) {
 				items += arguments[i].Len()
 			}
 		}
+
 		if items > maxItems {
 			return nil, fmt.Errorf("the list would have more than %d items", maxItems)
 		}

@@ -46,7 +46,11 @@ func viewOf(in Input) componentView {
 		Name:      self.Name,
 		Namespace: self.Namespace,
 		Spec:      componentSpec{Name: in.Name, Namespace: in.Namespace, Path: in.Path, Values: in.Values},
-		Status:    componentStatus{Revision: int64(in.Revision), LastAttemptedDigest: in.SourceDigest, LastAttemptedRevision: in.SourceRevision},
+		Status: componentStatus{
+			Revision:              int64(in.Revision),
+			LastAttemptedDigest:   in.SourceDigest,
+			LastAttemptedRevision: in.SourceRevision,
+		},
 	}
 	for _, dependency := range in.Dependencies {
 		view.Spec.Dependencies = append(view.Spec.Dependencies, nameOf(dependency))

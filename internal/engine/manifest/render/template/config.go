@@ -14,7 +14,8 @@ import (
 
 // config is the content of .component-config.yaml.
 type config struct {
-	suffix, left, right                   string
+	// An empty suffix makes every file a template. Empty delimiters stand for "{{" and "}}".
+	suffix, leftDelimiter, rightDelimiter string
 	includedFiles, includedKustomizations []string
 	values                                map[string]any
 }
@@ -31,14 +32,19 @@ func readConfig(in Input, folder string) (config, error) {
 	if err != nil {
 		return c, err
 	}
+
 	value, err := object.DecodeValue(text)
 	if err != nil {
-		return c, &object.Error{Origin: in.Origin(name), Err: fmt.Errorf("the file is not valid YAML: %s", yamlMessage(err))}
+		return c, &object.Error{
+			Origin: in.Origin(name),
+			Err:    fmt.Errorf("the file is not valid YAML: %s", yamlMessage(err)),
+		}
 	}
 	fields, ok := value.(map[string]any)
-	if !ok && value != nil {
+	if !ok && value != nil { // An empty file decodes to nil, and is valid.
 		return c, &object.Error{Origin: in.Origin(name), Err: errors.New("the file must contain a map")}
 	}
+
 	var problems []error
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		if err := c.set(key, fields[key]); err != nil {
@@ -48,10 +54,19 @@ func readConfig(in Input, folder string) (config, error) {
 	return c, errors.Join(problems...)
 }
 
-// set sets one field. null is the default of every field.
+// set sets one field from its YAML value. It fails for an unknown key, or a value of the wrong type. null is valid
+// for every field, and leaves its default.
 func (c *config) set(key string, value any) error {
-	texts := map[string]*string{"templateSuffix": &c.suffix, "leftTemplateDelimiter": &c.left, "rightTemplateDelimiter": &c.right}
-	lists := map[string]*[]string{"includedFiles": &c.includedFiles, "includedKustomizations": &c.includedKustomizations}
+	texts := map[string]*string{
+		"templateSuffix":         &c.suffix,
+		"leftTemplateDelimiter":  &c.leftDelimiter,
+		"rightTemplateDelimiter": &c.rightDelimiter,
+	}
+	lists := map[string]*[]string{
+		"includedFiles":          &c.includedFiles,
+		"includedKustomizations": &c.includedKustomizations,
+	}
+
 	isNull := value == nil
 	ok := isNull
 	switch {
@@ -71,6 +86,8 @@ func (c *config) set(key string, value any) error {
 	if ok {
 		return nil
 	}
+
+	// The value has the wrong type.
 	kind := "a map"
 	if texts[key] != nil {
 		kind = "a string"
@@ -80,6 +97,7 @@ func (c *config) set(key string, value any) error {
 	return fmt.Errorf("%s must be %s", key, kind)
 }
 
+// stringList converts a YAML list. It returns false if the value is no list, or if an item is no string.
 func stringList(value any) ([]string, bool) {
 	items, ok := value.([]any)
 	texts := make([]string, len(items))

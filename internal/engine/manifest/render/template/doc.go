@@ -9,8 +9,8 @@
 //     user take precedence over those of .component-config.yaml.
 //   - A field that does not exist is an error that names file and line. It can be missing where a
 //     template asks whether it exists: in if, with, range and assignments, and as an argument of
-//     functions such as default and required (see optional.go). Nothing prints null: the text
-//     "<no value>" is an error, too.
+//     functions such as default and required (see optional.go). Printing null is an error, too,
+//     where text/template would print "<no value>".
 //   - Whole numbers are int64 and print their digits.
 //   - The time stands still during one evaluation, and is in UTC.
 //   - Files named by .component-ignore are not evaluated, and are no resources of a folder without

@@ -25,24 +25,26 @@ func encodingFunctions() template.FuncMap {
 		"fromJson": fromJSON, "fromJsonArray": arrayOf(fromJSON),
 	} {
 		functions[name] = function
+		// Each also exists under a name such as mustToYaml.
 		functions["must"+strings.ToUpper(name[:1])+name[1:]] = function
 	}
 	return functions
 }
 
 func toYAML(value any) (string, error) {
-	if tooBig(value) {
+	if tooLargeToPrint(value) {
 		return "", errTooLong
 	}
-	if err := fitsYAML(value); err != nil {
+	if err := checkFitsYAML(value); err != nil {
 		return "", err
 	}
+
 	text, err := yaml.Marshal(value)
 	return strings.TrimSuffix(string(text), "\n"), err
 }
 
-// fitsYAML returns an error if the YAML library would round a whole number.
-func fitsYAML(value any) error {
+// checkFitsYAML returns an error if the YAML library would round a whole number.
+func checkFitsYAML(value any) error {
 	for _, leaf := range jsonvalue.Leaves(value) {
 		if number, ok := leaf.(json.Number); ok {
 			digits := strings.TrimPrefix(number.String(), "-")
@@ -64,7 +66,7 @@ func fromYAML(text string) (any, error) {
 }
 
 func toJSON(value any) (string, error) {
-	if tooBig(value) {
+	if tooLargeToPrint(value) {
 		return "", errTooLong
 	}
 	text, err := json.Marshal(value)
@@ -72,7 +74,7 @@ func toJSON(value any) (string, error) {
 }
 
 func toPrettyJSON(value any) (string, error) {
-	if tooBig(value) {
+	if tooLargeToPrint(value) {
 		return "", errTooLong
 	}
 	text, err := json.MarshalIndent(value, "", "  ")
@@ -80,12 +82,13 @@ func toPrettyJSON(value any) (string, error) {
 }
 
 func toRawJSON(value any) (string, error) {
-	if tooBig(value) {
+	if tooLargeToPrint(value) {
 		return "", errTooLong
 	}
 	return object.EncodeCanonical(value)
 }
 
+// fromJSON parses exactly one JSON value, without rounding its numbers.
 func fromJSON(text string) (any, error) {
 	decoder := jsonvalue.Decoder([]byte(text))
 	var value any
@@ -95,13 +98,14 @@ func fromJSON(text string) (any, error) {
 		}
 		return nil, err
 	}
+
 	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
 		return nil, errors.New("there is more text after the value")
 	}
-	return exact(value), nil
+	return withExactNumbers(value), nil
 }
 
-// arrayOf returns a function that parses lists, based on one that parses any value.
+// arrayOf wraps a parser so that it only accepts a list. null counts as an empty list.
 func arrayOf(read func(string) (any, error)) func(string) ([]any, error) {
 	return func(text string) ([]any, error) {
 		value, err := read(text)

@@ -14,31 +14,35 @@ import (
 // problem is the simplified form of a message of text/template. It is created at the first failure,
 // before other templates add their own messages.
 type problem struct {
-	line  int      // in the file that is evaluated; 0 when unknown
-	way   []string // from the outside in: places of other templates, and functions
-	cause string
+	line     int      // in the file that is evaluated; 0 when unknown
+	callPath []string // the included templates and the function that lead to the cause, outermost first
+	cause    string
 	// absent is the object that a lookup has not found; nil for other problems.
 	absent *lookup.AbsentError
 }
 
-// maxWay is the maximum number of steps in a message.
-const maxWay = 5
+// maxCallPath is the maximum number of entries of the call path in a message. An endless recursion has a thousand.
+const maxCallPath = 5
 
 func (p *problem) Error() string {
-	way := p.way
-	if len(way) > maxWay {
-		way = append(slices.Clone(way[:maxWay]), "…")
+	steps := p.callPath
+	if len(steps) > maxCallPath {
+		steps = append(slices.Clone(steps[:maxCallPath]), "…")
 	}
-	return strings.Join(append(slices.Clone(way), p.cause), ": ")
+	return strings.Join(append(slices.Clone(steps), p.cause), ": ")
 }
 
 var (
-	located = regexp.MustCompile(`(?s)^template: (file|tpl)#(\d+):(\d+)(?::\d+)?: (?:executing "(?:[^"\\]|\\.)*" at <(.*?)>: )?(.*)$`)
-	unnamed = regexp.MustCompile(`(?s)^template: (?:[^ ]*: )?(.*)$`)
-	called  = regexp.MustCompile(`(?s)^error calling (\w+): (.*)$`)
-	// silent contains the functions whose names do not help the user: internal ones, and those
+	// locatedMessage matches `template: file#3:7:12: executing "name" at <.a.b>: cause`. Its groups are "file" or
+	// "tpl", the number of that template, the line, the expression and the cause. A parse error has no expression.
+	locatedMessage = regexp.MustCompile(`(?s)^template: (file|tpl)#(\d+):(\d+)(?::\d+)?: (?:executing "(?:[^"\\]|\\.)*" at <(.*?)>: )?(.*)$`)
+	// unlocatedMessage matches the other messages of text/template. Its group is the cause.
+	unlocatedMessage = regexp.MustCompile(`(?s)^template: (?:[^ ]*: )?(.*)$`)
+	// callMessage matches the cause if a function has failed. Its groups are the function and its error.
+	callMessage = regexp.MustCompile(`(?s)^error calling (\w+): (.*)$`)
+	// unmentionedFunctions contains the functions whose names do not help the user: internal ones, and those
 	// whose message comes from the author of the template.
-	silent = map[string]bool{
+	unmentionedFunctions = map[string]bool{
 		"fail": true, "required": true, "include": true, "tpl": true,
 		enterFunction: true, leaveFunction: true, atFunction: true, printFunction: true, fieldFunction: true,
 	}
@@ -52,46 +56,55 @@ func (p *problem) Unwrap() error {
 	return p.absent
 }
 
-// explain parses a message of text/template, and combines it with the problem of an included
-// template.
-func (s *set) explain(err error) *problem {
+// problemOf turns an error of text/template into a problem. It has to parse the message, because the error has no
+// fields for the line or the expression.
+func (s *templateSet) problemOf(err error) *problem {
 	if known, ok := err.(*problem); ok { //nolint:errorlint // not one that something else wraps
 		return known
 	}
+
 	found := &problem{}
+	// Keep the error of mustLookup, by which callers know that another resource may still create the object.
 	errors.As(err, &found.absent)
+
 	text := err.Error()
-	context := ""
-	if match := located.FindStringSubmatch(text); match != nil {
+	expression := ""
+	if match := locatedMessage.FindStringSubmatch(text); match != nil {
 		line, _ := strconv.Atoi(match[3])
-		if match[1] == "file" && match[2] == strconv.Itoa(s.current) {
+		if match[1] == "file" && match[2] == strconv.Itoa(s.currentFile) {
 			found.line = line
 		} else {
-			found.way = append(found.way, s.place(match[1], match[2], line))
+			// The line is in another file, such as _helpers.tpl, or in an argument of tpl.
+			found.callPath = append(found.callPath, s.describePlace(match[1], match[2], line))
 		}
-		context = match[4]
+		expression = match[4]
 		text = match[5]
-	} else if match := unnamed.FindStringSubmatch(text); match != nil {
+	} else if match := unlocatedMessage.FindStringSubmatch(text); match != nil {
 		text = match[1]
 	}
+
 	if inner, ok := errors.AsType[*problem](err); ok {
+		// include or tpl has failed, and already has a problem. One surplus entry lets Error see that there are more.
 		found.cause = inner.cause
-		found.way = append(found.way, inner.way[:min(len(inner.way), maxWay+1)]...)
+		found.callPath = append(found.callPath, inner.callPath[:min(len(inner.callPath), maxCallPath+1)]...)
 		return found
 	}
-	if match := called.FindStringSubmatch(text); match != nil {
-		context = ""
+
+	if match := callMessage.FindStringSubmatch(text); match != nil {
+		// A function has failed. Its name says enough, so leave out the expression.
+		expression = ""
 		text = match[2]
-		if !silent[match[1]] {
-			found.way = append(found.way, match[1])
+		if !unmentionedFunctions[match[1]] {
+			found.callPath = append(found.callPath, match[1])
 		}
 	}
-	found.cause = reworded(text, context)
+	found.cause = reword(text, expression)
 	return found
 }
 
-// place describes a place in an included file or text.
-func (s *set) place(kind, number string, line int) string {
+// describePlace names a line of an included file or of an argument of tpl. kind and number are the parts of the
+// template's name, such as "file#3". A number that belongs to no file is treated like tpl.
+func (s *templateSet) describePlace(kind, number string, line int) string {
 	index, err := strconv.Atoi(number)
 	if kind == "tpl" || err != nil || index >= len(s.sources) {
 		return fmt.Sprintf("in the argument of tpl, line %d", line)
@@ -100,45 +113,51 @@ func (s *set) place(kind, number string, line int) string {
 }
 
 var (
-	noEntry    = regexp.MustCompile(`^map has no entry for key "(.*)"$`)
-	ofNil      = regexp.MustCompile(`^nil pointer evaluating [^ ]*(?: \{\})?\.(\w+)$`)
-	ofOther    = regexp.MustCompile(`^can't evaluate field (\w+) in type (.*)$`)
-	noFunction = regexp.MustCompile(`^function "(.*)" not defined$`)
+	// These match causes in the messages of text/template.
+	noEntry          = regexp.MustCompile(`^map has no entry for key "(.*)"$`)
+	fieldOfNil       = regexp.MustCompile(`^nil pointer evaluating [^ ]*(?: \{\})?\.(\w+)$`)
+	fieldOfOtherType = regexp.MustCompile(`^can't evaluate field (\w+) in type (.*)$`)
+	noFunction       = regexp.MustCompile(`^function "(.*)" not defined$`)
 )
 
-// reworded explains common mistakes without Go terms.
-func reworded(text, context string) string {
-	looksShortened := strings.HasSuffix(context, "...")
-	isFieldOrVariable := strings.HasPrefix(context, ".") || strings.HasPrefix(context, "$")
+// reword explains common mistakes without Go terms. text is the cause, and expression what text/template was
+// evaluating. The result begins with the expression only if that is a whole field or variable, such as .image.tag.
+func reword(text, expression string) string {
+	looksShortened := strings.HasSuffix(expression, "...")
+	isFieldOrVariable := strings.HasPrefix(expression, ".") || strings.HasPrefix(expression, "$")
 	if looksShortened || !isFieldOrVariable {
-		context = ""
+		expression = ""
 	} else {
-		context += ": "
+		expression += ": "
 	}
+
 	missingKey := noEntry.FindStringSubmatch(text)
 	if missingKey != nil && missingKey[1] == "Values" {
-		if value, ok := strings.CutPrefix(context, ".Values."); ok {
-			return fmt.Sprintf("%sremove .Values, as in {{ .%s }}", context, strings.TrimSuffix(value, ": "))
+		// The author writes .Values.replicas as in a Helm chart, but here the dot itself contains the values.
+		if value, ok := strings.CutPrefix(expression, ".Values."); ok {
+			return fmt.Sprintf("%sremove .Values, as in {{ .%s }}", expression, strings.TrimSuffix(value, ": "))
 		}
-		return context + "remove .Values, as in {{ .replicas }}"
+		return expression + "remove .Values, as in {{ .replicas }}"
 	}
 	if missingKey != nil {
-		return fmt.Sprintf("%sthe value %q does not exist. If it is optional, use if or default", context, missingKey[1])
+		return fmt.Sprintf("%sthe value %q does not exist. If it is optional, use if or default", expression, missingKey[1])
 	}
-	if match := ofNil.FindStringSubmatch(text); match != nil {
-		return fmt.Sprintf("%s%q cannot be read, because the value that should contain it is null", context, match[1])
+
+	if match := fieldOfNil.FindStringSubmatch(text); match != nil {
+		return fmt.Sprintf("%s%q cannot be read, because the value that should contain it is null", expression, match[1])
 	}
-	if match := ofOther.FindStringSubmatch(text); match != nil {
-		return context + noSuchField(match[1], match[2])
+	if match := fieldOfOtherType.FindStringSubmatch(text); match != nil {
+		return expression + noSuchField(match[1], match[2])
 	}
 	if match := noFunction.FindStringSubmatch(text); match != nil {
 		return fmt.Sprintf("the function %q does not exist", match[1])
 	}
+
 	goTerms := strings.NewReplacer(
 		"map[string]interface {}", "map",
 		"[]interface {}", "list",
 		"interface {}", "value",
 		"<nil>", "null",
 	)
-	return context + goTerms.Replace(text)
+	return expression + goTerms.Replace(text)
 }

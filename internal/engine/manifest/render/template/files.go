@@ -27,7 +27,8 @@ func fileFunctions(g *group) template.FuncMap {
 		"readFile": func(name string) (string, error) {
 			source, ok := g.readable[path.Clean(name)]
 			if !ok {
-				return "", fmt.Errorf("the file %q does not exist in the folder. To read files outside the folder, add them to includedFiles in %s", name, ConfigFile)
+				return "", fmt.Errorf("the file %q does not exist in the folder. To read files outside the folder, add them to includedFiles in %s",
+					name, ConfigFile)
 			}
 			content, err := fs.ReadFile(g.in.FS, source)
 			return string(content), err

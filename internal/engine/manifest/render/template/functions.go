@@ -12,16 +12,18 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
 )
 
-// removed contains functions of sprig that would give a template access to the machine.
-var removed = []string{"env", "expandenv", "getHostByName"}
+// removedFunctions contains functions of sprig that would give a template access to the machine.
+var removedFunctions = []string{"env", "expandenv", "getHostByName"}
 
-// functions returns all functions for the templates of a group, except those of text/template
+// allFunctions returns all functions for the templates of a group, except those of text/template
 // itself.
-func functions(g *group, s *set) template.FuncMap {
+func allFunctions(g *group, s *templateSet) template.FuncMap {
 	all := sprig.TxtFuncMap()
-	for _, name := range removed {
+	for _, name := range removedFunctions {
 		delete(all, name)
 	}
+
+	// These add functions, or replace those of sprig with the same names.
 	for _, more := range []template.FuncMap{
 		boundedFunctions(all), printingFunctions(all), mapFunctions(all, s), generate.OrderedFunctions(),
 		generate.ClockFunctions(func() time.Time { return g.in.Now }),
@@ -51,6 +53,7 @@ func contextFunctions(in Input) template.FuncMap {
 		"componentRevision": func() int64 { return int64(in.Revision) },
 		"kubernetesVersion": func() any { return kubernetesVersion(in.KubeVersion) },
 		"apiResources": func() any {
+			// Tell the caller that the output can depend on any kind of the cluster, so a new CRD may change it.
 			if in.NoteAPIs != nil {
 				in.NoteAPIs(component.AskedAPIs{All: true})
 			}

@@ -254,7 +254,7 @@ func TestFunctionList(t *testing.T) {
 	if diff := cmp.Diff(slices.Sorted(maps.Keys(calls)), have); diff != "" {
 		t.Errorf("functions (-tested +there):\n%s", diff)
 	}
-	for _, name := range removed {
+	for _, name := range removedFunctions {
 		if _, err := one(t, nil, fmt.Sprintf("{{ %s %q }}", name, "HOME")); err == nil || !strings.Contains(err.Error(),
 			fmt.Sprintf("the function %q does not exist", name)) {
 			t.Errorf("%s gives %v", name, err)

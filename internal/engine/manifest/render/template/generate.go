@@ -9,41 +9,46 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// newSession returns the session that generates the values of all groups. It is nil if they call no
-// random function and do not read the clock. former is the result of [generate.Session.Former] for
-// the same groups.
+// newSession returns the session that stores the results of random functions and of the clock, for all groups. It is
+// nil if neither their files nor their values seem to call such a function. former is nil, or the result of
+// [generate.Session.Former] for the same groups.
 func newSession(in Input, groups []*group, former map[string]string) (*generate.Session, error) {
 	generates := false
 	var files []string
 	for _, g := range groups {
-		left := cmp.Or(g.config.left, "{{")
+		left := cmp.Or(g.config.leftDelimiter, "{{")
 		generates = generates || valueGenerates(g.values, left)
 		for _, name := range g.files {
 			text, err := fs.ReadFile(in.FS, name)
 			if err != nil {
 				return nil, err
 			}
-			generates = generates || generatesIn(string(object.UTF8(text)), left)
+			generates = generates || mayGenerate(string(object.UTF8(text)), left)
 		}
 		files = append(files, g.files...)
 	}
 	if !generates {
 		return nil, nil
 	}
+
 	session := generate.NewSession(in.Generated, in.Now, files, former)
+	// A second evaluation shows which fields depend on new values, so those must differ from the first one's.
 	session.Avoid(in.Unlike)
 	if in.ForComparison {
+		// The new values are never stored, so slow RSA keys can be reused.
 		session.ShareKeys()
 	}
 	return session, nil
 }
 
-// valueGenerates reports whether a value would call such a function as an argument of tpl.
+// valueGenerates reports whether a string among the values may generate something if a template passes it to tpl.
 func valueGenerates(value any, left string) bool {
-	return jsonvalue.ContainsText(value, func(text string) bool { return generatesIn(text, left) })
+	return jsonvalue.ContainsText(value, func(text string) bool { return mayGenerate(text, left) })
 }
 
-func generatesIn(text, left string) bool {
+// mayGenerate reports whether the actions of a text name a random function, or one that reads the clock. left is the
+// left delimiter.
+func mayGenerate(text, left string) bool {
 	found := generate.Calls(text, left)
 	return found[generate.Random] || found[generate.Clock]
 }

@@ -16,23 +16,26 @@ import (
 func (g *group) includeFiles() error {
 	var problems []error
 	for _, entry := range g.config.includedFiles {
-		names, err := g.matching(entry)
+		names, err := g.filesMatching(entry)
 		if err != nil {
 			problems = append(problems, g.configError("includedFiles", err))
 		}
 		for _, name := range names {
-			g.readable[g.relative(name)] = name
+			g.readable[g.relativePath(name)] = name
 		}
 	}
 	return errors.Join(problems...)
 }
 
-// matching returns the files of the source that match an entry.
-func (g *group) matching(entry string) ([]string, error) {
+// filesMatching returns the files of the source for an entry of includedFiles, which is relative to the group's
+// folder.
+func (g *group) filesMatching(entry string) ([]string, error) {
 	target := path.Join(g.folder, entry)
 	if path.IsAbs(entry) || !fs.ValidPath(target) {
 		return nil, fmt.Errorf("%q is outside the source. Use a source that contains both, and set path", entry)
 	}
+
+	// An existing file or folder wins, even if its name looks like a pattern.
 	if info, err := fs.Stat(g.in.FS, target); err == nil {
 		if info.IsDir() {
 			return filesBelow(g.in.FS, target)
@@ -42,6 +45,7 @@ func (g *group) matching(entry string) ([]string, error) {
 	if !strings.ContainsAny(entry, "*?[{") {
 		return nil, fmt.Errorf("%q does not exist", entry)
 	}
+
 	pattern, err := glob.Compile(target, '/')
 	if err != nil {
 		return nil, fmt.Errorf("%q is not a valid pattern: %w", entry, err)

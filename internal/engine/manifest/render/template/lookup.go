@@ -15,6 +15,7 @@ func lookupFunctions(in Input) template.FuncMap {
 	own := clusterReader{in.Lookup, lookup.Own, ""}
 	main := clusterReader{in.Lookup, lookup.Main, ""}
 	with := func(kubeconfig string) clusterReader { return clusterReader{in.Lookup, lookup.Other, kubeconfig} }
+
 	functions := template.FuncMap{
 		"lookup":              own.object,
 		"mustLookup":          own.mustObject,
@@ -25,6 +26,7 @@ func lookupFunctions(in Input) template.FuncMap {
 		"localLookupList":     main.list,
 		"mustLocalLookupList": main.mustList,
 	}
+
 	functions["lookupWithKubeConfig"] = func(apiVersion, kind, namespace, name, kubeconfig string) (map[string]any, error) {
 		return with(kubeconfig).object(apiVersion, kind, namespace, name)
 	}
@@ -47,6 +49,8 @@ type clusterReader struct {
 	kubeconfig string
 }
 
+// ask returns an object, or for an empty name a map with "items". It returns nil if the object or kind does not
+// exist.
 func (c clusterReader) ask(apiVersion, kind, namespace, name string) (map[string]any, error) {
 	return c.lookup.Ask(lookup.Query{
 		Cluster:    c.cluster,
@@ -67,6 +71,8 @@ func (c clusterReader) object(apiVersion, kind, namespace, name string) (map[str
 	return found, err
 }
 
+// mustObject is like object, but fails if the object does not exist. By the type of the error, a plan knows that
+// another resource may still create the object.
 func (c clusterReader) mustObject(apiVersion, kind, namespace, name string) (map[string]any, error) {
 	found, err := c.ask(apiVersion, kind, namespace, name)
 	if err == nil && found == nil {
@@ -79,9 +85,9 @@ func (c clusterReader) mustObject(apiVersion, kind, namespace, name string) (map
 	return found, err
 }
 
-// list returns the objects that match a label selector.
+// list returns the objects that match a label selector. The list is empty if the cluster does not serve the kind.
 func (c clusterReader) list(apiVersion, kind, namespace, selector string) ([]map[string]any, error) {
-	selected, err := labels.Parse(selector)
+	labelSelector, err := labels.Parse(selector)
 	if err != nil {
 		return nil, fmt.Errorf("the label selector %q is not valid: %w", selector, err)
 	}
@@ -89,17 +95,21 @@ func (c clusterReader) list(apiVersion, kind, namespace, selector string) ([]map
 	if err != nil {
 		return nil, err
 	}
+
+	// A query has no selector, so filter the objects here.
 	objects := []map[string]any{}
 	items, _ := found["items"].([]any)
 	for _, item := range items {
 		content, _ := item.(map[string]any)
-		if content != nil && selected.Matches(labelsOf(content)) {
+		if content != nil && labelSelector.Matches(labelsOf(content)) {
 			objects = append(objects, content)
 		}
 	}
 	return objects, nil
 }
 
+// mustList is like list, but fails if the cluster does not serve the kind, as before its CRD is installed. An empty
+// list is no error.
 func (c clusterReader) mustList(apiVersion, kind, namespace, selector string) ([]map[string]any, error) {
 	found, err := c.ask(apiVersion, kind, namespace, "")
 	if err == nil && found == nil {

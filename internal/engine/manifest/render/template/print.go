@@ -16,26 +16,31 @@ func printingFunctions(sprig template.FuncMap) template.FuncMap {
 	toString := sprig["toString"].(func(any) string)
 	functions := template.FuncMap{
 		"toString": func(value any) (string, error) {
-			return printing(func(values ...any) string { return toString(values[0]) })(value)
+			return checkedPrinter(func(values ...any) string { return toString(values[0]) })(value)
 		},
 		"printf": func(format string, values ...any) (string, error) {
 			if slices.Contains(values, any(nil)) {
 				return "", errNull
 			}
-			return bounded(fmt.Sprintf(format, values...))
+			return limitLength(fmt.Sprintf(format, values...))
 		},
 	}
+
 	for name, function := range map[string]func(...any) string{
 		"print": fmt.Sprint, "println": fmt.Sprintln,
 		"html": template.HTMLEscaper, "js": template.JSEscaper, "urlquery": template.URLQueryEscaper,
-		"quote": sprig["quote"].(func(...any) string), "squote": sprig["squote"].(func(...any) string), "cat": sprig["cat"].(func(...any) string),
+		"quote":  sprig["quote"].(func(...any) string),
+		"squote": sprig["squote"].(func(...any) string),
+		"cat":    sprig["cat"].(func(...any) string),
 	} {
-		functions[name] = printing(function)
+		functions[name] = checkedPrinter(function)
 	}
 	return functions
 }
 
-func printing(function func(...any) string) func(...any) (string, error) {
+// checkedPrinter wraps a function that prints its arguments. The result refuses null and huge values, and formats
+// floats as in JSON.
+func checkedPrinter(function func(...any) string) func(...any) (string, error) {
 	return func(values ...any) (string, error) {
 		texts := slices.Clone(values)
 		for i, value := range texts {
@@ -43,19 +48,19 @@ func printing(function func(...any) string) func(...any) (string, error) {
 			case nil:
 				return "", errNull
 			case float64:
-				texts[i] = plain(v)
+				texts[i] = formatFloat(v)
 			}
-			if tooBig(value) {
+			if tooLargeToPrint(value) {
 				return "", errTooLong
 			}
 		}
-		return bounded(function(texts...))
+		return limitLength(function(texts...))
 	}
 }
 
-// bounded returns an error if a text is too large. Texts below the limit are small enough for all
+// limitLength returns an error if a text is too large. Texts below the limit are small enough for all
 // functions.
-func bounded(text string) (string, error) {
+func limitLength(text string) (string, error) {
 	if len(text) > maxOutput {
 		return "", errTooLong
 	}

@@ -17,30 +17,33 @@ type Result struct {
 	Notes []string
 	// Generated are the values of [Input.Generated], and those that are new.
 	Generated component.Generated
-	files     map[string]*output
-	groups    []*group
+	// files are by their paths in FS.
+	files  map[string]*output
+	groups []*group
 }
 
 // Covers reports whether a path is inside one of the evaluated folders.
 func (r *Result) Covers(name string) bool {
-	return slices.ContainsFunc(r.groups, func(g *group) bool { return inside(name, g.folder) })
+	return slices.ContainsFunc(r.groups, func(g *group) bool { return isInside(name, g.folder) })
 }
 
 // output is one file of the result.
 type output struct {
-	name    string // the suffix of templates is stripped
-	source  string // "" for a file that was made up
-	content []byte
+	name    string // the path in the result, without the templateSuffix
+	source  string // the path in the source; "" for a default kustomization.yaml
+	content []byte // nil for a template that has failed, or was not executed
 	// evaluated means that the content differs from the text in the source.
 	evaluated bool
-	ignored   bool
-	number    int    // among the templates of its group
-	text      string // of the template
-	marks     []mark
-	lines     []int // offsets of the lines of content, once they are asked for
+	// ignored means that [IgnoreFile] matches the file.
+	ignored      bool
+	fileNumber   int // the index among the templates of its folder
+	templateText string
+	marks        []lineMark
+	lineOffsets  []int // offsets of the lines of content, once they are asked for
 }
 
-// Source returns the name of the file from which an evaluated file was created.
+// Source returns the name of the file from which an evaluated file was created. For an unknown file, or one that the
+// source lacks, it returns the given name.
 func (r *Result) Source(name string) string {
 	if out := r.files[name]; out != nil && out.source != "" {
 		return out.source
@@ -48,7 +51,7 @@ func (r *Result) Source(name string) string {
 	return name
 }
 
-// Renamed returns the names of the sources of all files whose suffix was removed.
+// Renamed returns the files that have lost their templateSuffix: the path in the source, by the path in the result.
 func (r *Result) Renamed() map[string]string {
 	renamed := map[string]string{}
 	for name, out := range r.files {
@@ -85,14 +88,17 @@ func (r *Result) Equal(other *Result) bool {
 	return true
 }
 
-// addOutside adds the files of the source outside the evaluated folders.
+// addOutside adds the files of the source that no group has handled, unchanged, because a kustomization may name
+// them.
 func (r *Result) addOutside(in Input) error {
 	names, err := filesBelow(in.FS, ".")
 	if err != nil {
 		return err
 	}
+
 	for _, name := range names {
-		if r.Covers(name) && !inside(name, in.Foreign) {
+		// Groups skip the folder of remote bases, even if it lies inside their own.
+		if r.Covers(name) && !isInside(name, in.Foreign) {
 			continue
 		}
 		content, err := fs.ReadFile(in.FS, name)

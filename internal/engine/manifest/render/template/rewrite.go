@@ -14,7 +14,7 @@ const (
 	atFunction    = "_at"    // a line of text, or the turn of a loop
 	printFunction = "_print" // a value is printed
 	fieldFunction = "_field" // a field is read that need not exist
-	// what calls of random functions are replaced by
+	// helpersFunction returns the functions of the session, which replace random functions.
 	helpersFunction = "_generated"
 )
 
@@ -22,8 +22,8 @@ const (
 // steps, so that every template ends. It records which line of the template created which part of
 // the output. It prevents that null is printed, and allows some fields to be missing.
 type rewriter struct {
-	file     int // the number of the file, for marks; -1 for a text of tpl
-	newlines []int
+	file     int   // the number of the file, for marks; -1 for a text of tpl
+	newlines []int // the offsets of the line breaks in the text
 }
 
 func newRewriter(file int, text string) *rewriter {
@@ -38,75 +38,83 @@ func newRewriter(file int, text string) *rewriter {
 	}
 }
 
-// tree rewrites a template in place.
-func (r *rewriter) tree(tree *parse.Tree) {
-	r.list(tree.Root)
+// rewriteTree rewrites a template in place, and puts it between the two calls that count the depth of a recursion.
+func (r *rewriter) rewriteTree(tree *parse.Tree) {
+	r.rewriteList(tree.Root)
+
 	pos := tree.Root.Position()
-	nodes := append([]parse.Node{r.action(enterFunction, pos)}, tree.Root.Nodes...)
-	tree.Root.Nodes = append(nodes, r.action(leaveFunction, pos))
+	nodes := append([]parse.Node{r.newAction(enterFunction, pos)}, tree.Root.Nodes...)
+	tree.Root.Nodes = append(nodes, r.newAction(leaveFunction, pos))
 }
 
-func (r *rewriter) list(list *parse.ListNode) {
+// rewriteList rewrites the body of a template, or of an if, with or range. It inserts a step at the start, which
+// counts each turn of a loop, and one before each text, which notes its line.
+func (r *rewriter) rewriteList(list *parse.ListNode) {
 	if list == nil {
-		return
+		return // There is no else.
 	}
-	nodes := []parse.Node{r.action(atFunction, list.Position())}
+
+	nodes := []parse.Node{r.newAction(atFunction, list.Position())}
 	for _, node := range list.Nodes {
 		switch n := node.(type) {
 		case *parse.TextNode:
-			nodes = append(nodes, r.action(atFunction, n.Pos))
+			nodes = append(nodes, r.newAction(atFunction, n.Pos))
 		case *parse.ActionNode:
-			r.printed(n)
+			r.rewriteAction(n)
 		case *parse.IfNode:
-			r.branch(&n.BranchNode)
+			r.rewriteBranch(&n.BranchNode)
 		case *parse.WithNode:
-			r.branch(&n.BranchNode)
+			r.rewriteBranch(&n.BranchNode)
 		case *parse.RangeNode:
-			r.branch(&n.BranchNode)
+			r.rewriteBranch(&n.BranchNode)
 		case *parse.TemplateNode:
-			r.pipe(n.Pipe, mustExist)
+			r.rewritePipe(n.Pipe, mustExist)
 		}
 		nodes = append(nodes, node)
 	}
 	list.Nodes = nodes
 }
 
-// branch rewrites if, with and range, which check whether a value exists.
-func (r *rewriter) branch(branch *parse.BranchNode) {
-	r.pipe(branch.Pipe, mayBeMissing)
-	r.list(branch.List)
-	r.list(branch.ElseList)
+// rewriteBranch rewrites if, with and range. They ask whether a value exists, so its field may be missing.
+func (r *rewriter) rewriteBranch(branch *parse.BranchNode) {
+	r.rewritePipe(branch.Pipe, mayBeMissing)
+	r.rewriteList(branch.List)
+	r.rewriteList(branch.ElseList)
 }
 
-// printed rewrites an action. An assignment prints nothing.
-func (r *rewriter) printed(action *parse.ActionNode) {
+// rewriteAction turns {{ .a }} into {{ .a | _print FILE LINE ".a" }}, which checks the value before it is printed.
+func (r *rewriter) rewriteAction(action *parse.ActionNode) {
 	if len(action.Pipe.Decl) > 0 {
-		r.pipe(action.Pipe, mayBeMissing)
+		// An assignment, such as {{ $x := .a }}, prints nothing, and its field may be missing.
+		r.rewritePipe(action.Pipe, mayBeMissing)
 		return
 	}
-	call := r.call(printFunction, action.Pos)
-	call.Args = append(call.Args, text(action.Pipe.String(), action.Pos))
-	r.pipe(action.Pipe, mustExist)
+
+	// Quote the pipeline before it is rewritten, so that errors show what the author wrote.
+	call := r.newCall(printFunction, action.Pos)
+	call.Args = append(call.Args, stringNode(action.Pipe.String(), action.Pos))
+	r.rewritePipe(action.Pipe, mustExist)
 	action.Pipe.Cmds = append(action.Pipe.Cmds, call)
 }
 
-// action returns {{ function FILE LINE }}.
-func (r *rewriter) action(function string, pos parse.Pos) parse.Node {
-	pipe := &parse.PipeNode{NodeType: parse.NodePipe, Pos: pos, Cmds: []*parse.CommandNode{r.call(function, pos)}}
+// newAction returns {{ function FILE LINE }}.
+func (r *rewriter) newAction(function string, pos parse.Pos) parse.Node {
+	pipe := &parse.PipeNode{NodeType: parse.NodePipe, Pos: pos, Cmds: []*parse.CommandNode{r.newCall(function, pos)}}
 	return &parse.ActionNode{NodeType: parse.NodeAction, Pos: pos, Line: r.line(pos), Pipe: pipe}
 }
 
-func (r *rewriter) call(function string, pos parse.Pos) *parse.CommandNode {
+// newCall returns the command "function FILE LINE".
+func (r *rewriter) newCall(function string, pos parse.Pos) *parse.CommandNode {
 	name := parse.NewIdentifier(function).SetPos(pos)
-	args := []parse.Node{name, number(r.file, pos), number(r.line(pos), pos)}
+	args := []parse.Node{name, numberNode(r.file, pos), numberNode(r.line(pos), pos)}
 	return &parse.CommandNode{NodeType: parse.NodeCommand, Pos: pos, Args: args}
 }
 
-func number(value int, pos parse.Pos) parse.Node {
+func numberNode(value int, pos parse.Pos) parse.Node {
 	return &parse.NumberNode{NodeType: parse.NodeNumber, Pos: pos, IsInt: true, Int64: int64(value), Text: strconv.Itoa(value)}
 }
 
-func text(value string, pos parse.Pos) parse.Node {
+func stringNode(value string, pos parse.Pos) parse.Node {
 	return &parse.StringNode{NodeType: parse.NodeString, Pos: pos, Quoted: strconv.Quote(value), Text: value}
 }
 

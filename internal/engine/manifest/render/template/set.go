@@ -11,13 +11,13 @@ import (
 )
 
 const (
-	maxSteps    = 2_000_000 // turns of loops and pieces of text in a file
-	maxDepth    = 1000      // templates within templates
-	maxOutput   = 64 << 20  // bytes of an evaluated file, and of any text
-	maxWritten  = 4 * maxOutput
-	maxTemplate = 8 << 20 // bytes of a template: the parser is recursive
-	maxItems    = 1_000_000
-	maxParts    = 5_000_000 // of a value that is printed or encoded
+	maxSteps         = 2_000_000     // turns of loops and pieces of text in a file
+	maxDepth         = 1000          // templates within templates
+	maxOutput        = 64 << 20      // bytes of an evaluated file, and of any text
+	maxWritten       = 4 * maxOutput // bytes of a file together with the outputs of its include and tpl calls
+	maxTemplate      = 8 << 20       // bytes of a template: the parser is recursive
+	maxItems         = 1_000_000
+	maxPrintedValues = 5_000_000 // values at any depth of a map or list that is printed or encoded
 )
 
 // builtins contains the functions of text/template, for its parser.
@@ -30,71 +30,83 @@ var builtins = func() map[string]any {
 	return known
 }()
 
-// set contains the templates of a group. Templates are executed one at a time.
-type set struct {
+// templateSet contains the parsed templates of a group, which is one folder. Files are executed one at a time.
+type templateSet struct {
 	group     *group
 	templates *template.Template
 	functions template.FuncMap
 	sources   []*output         // the files that are templates, in the order of their paths
-	texts     map[string]string // names of the templates that tpl was given, by their text
-	// current is the number of the current file.
-	current int
-	run     *run
+	tplNames  map[string]string // names of the templates that tpl was given, by their text
+	// currentFile is the index in sources of the file that is being parsed or executed. run is its execution.
+	currentFile int
+	run         *run
 	// session generates the values of random functions; nil if there are none.
 	session *generate.Session
 }
 
-func newSet(g *group, session *generate.Session) *set {
-	s := &set{group: g, texts: map[string]string{}, session: session}
-	s.functions = functions(g, s)
+// newSet returns a set with all functions, but without templates.
+func newSet(g *group, session *generate.Session) *templateSet {
+	s := &templateSet{group: g, tplNames: map[string]string{}, session: session}
+	s.functions = allFunctions(g, s)
+
+	// The parser does not know these functions, so only the calls that the [rewriter] inserts can reach them.
 	hidden := template.FuncMap{
-		enterFunction: func(_, _ int) (string, error) { return "", s.run.enter() },
+		enterFunction: func(_, _ int) (string, error) { return "", s.run.enterTemplate() },
 		leaveFunction: func(_, _ int) string { s.run.depth--; return "" },
-		atFunction:    func(file, line int) (string, error) { return "", s.run.at(file, line) },
+		atFunction:    func(file, line int) (string, error) { return "", s.run.countStep(file, line) },
 		printFunction: func(file, line int, text string, value any) (any, error) {
-			return s.run.printed(file, line, text, value)
+			return s.run.preparePrint(file, line, text, value)
 		},
 		fieldFunction: optionalField,
 	}
 	if session != nil {
+		// The session need not rewrite the arguments of tpl, because parseInto does that.
 		helpers := session.Helpers(s.functions, func(text string) string { return text })
 		hidden[helpersFunction] = func() any { return helpers }
 	}
+
 	s.templates = template.New("").Option("missingkey=error").Funcs(s.functions).Funcs(hidden)
 	return s
 }
 
-// fileName and textName return the names of files and arguments of tpl for text/template. Its
-// messages contain them. The paths of files could contain any text.
+// fileName and tplName return the names under which text/template knows a file or an argument of tpl. They are
+// numbers, so that [templateSet.problemOf] can find them in a message. A path could contain any text.
 func fileName(number int) string { return fmt.Sprintf("file#%d", number) }
-func textName(number int) string { return fmt.Sprintf("tpl#%d", number) }
+func tplName(number int) string  { return fmt.Sprintf("tpl#%d", number) }
 
-// add parses a file. Templates can include it by its path in the folder.
-func (s *set) add(out *output) error {
+// addFile parses a file. Templates can include it by its path in the folder.
+func (s *templateSet) addFile(out *output) error {
 	number := len(s.sources)
 	s.sources = append(s.sources, out)
-	s.current = number
-	if err := s.parse(s.templates, fileName(number), out.text, number); err != nil {
+	s.currentFile = number
+
+	if err := s.parseInto(s.templates, fileName(number), out.templateText, number); err != nil {
 		return err
 	}
-	_, err := s.templates.AddParseTree(s.group.relative(out.source), s.templates.Lookup(fileName(number)).Tree)
+	_, err := s.templates.AddParseTree(s.group.relativePath(out.source), s.templates.Lookup(fileName(number)).Tree)
 	return err
 }
 
-// parse adds the templates of a text to a set.
-func (s *set) parse(to *template.Template, name, text string, number int) error {
-	trees, err := s.trees(name, text)
+// parseInto parses a text, rewrites it and the templates that it defines, and adds them to a template's set. number
+// is the index of the file in sources, or -1 for an argument of tpl.
+func (s *templateSet) parseInto(to *template.Template, name, text string, number int) error {
+	trees, err := s.parseTrees(name, text)
 	if err != nil {
 		return err
 	}
+
 	r := newRewriter(number, text)
 	for defined, tree := range trees {
 		if known := to.Lookup(defined); known != nil && parse.IsEmptyTree(tree.Root) {
-			continue // as in Go: a definition of nothing replaces none
+			// In text/template, an empty definition does not replace an existing one. Check that here,
+			// because a rewritten template is never empty.
+			continue
 		}
-		r.tree(tree)
+
+		r.rewriteTree(tree)
 		if s.session != nil {
-			s.source(number, text).Rewrite(tree, defined == name)
+			// Route the calls of random functions through the session, which returns their stored values.
+			s.sourceForSession(number, text).Rewrite(tree, defined == name)
 		}
 		if _, err := to.AddParseTree(defined, tree); err != nil {
 			return err
@@ -103,9 +115,15 @@ func (s *set) parse(to *template.Template, name, text string, number int) error 
 	return nil
 }
 
-// source returns a text in the form that is necessary to rewrite its calls of random functions.
-func (s *set) source(number int, text string) generate.Source {
-	source := generate.Source{Text: text, Left: s.group.config.left, Open: newRewriter(number, "").call(helpersFunction, 0)}
+// sourceForSession describes a text for package generate, which rewrites its calls of random functions. number is -1
+// for an argument of tpl, which has no file.
+func (s *templateSet) sourceForSession(number int, text string) generate.Source {
+	source := generate.Source{
+		Text: text,
+		Left: s.group.config.leftDelimiter,
+		Open: newRewriter(number, "").newCall(helpersFunction, 0),
+	}
+	// newCall has added a file and a line as arguments, but this function takes none.
 	source.Open.Args = source.Open.Args[:1]
 	if number >= 0 {
 		source.File = s.sources[number].source
@@ -113,109 +131,127 @@ func (s *set) source(number int, text string) generate.Source {
 	return source
 }
 
-func (s *set) trees(name, text string) (trees map[string]*parse.Tree, err error) {
+// parseTrees parses a text with the group's delimiters. It returns the text's own tree under name, and a tree for
+// each template that the text defines.
+func (s *templateSet) parseTrees(name, text string) (trees map[string]*parse.Tree, err error) {
 	config := s.group.config
-	left := config.left
+	left := config.leftDelimiter
 	if left == "" {
 		left = "{{"
 	}
+
 	if !strings.Contains(text, left) {
+		// A text without actions needs no parser, so the limit for the size does not apply to it.
 		wholeText := &parse.TextNode{NodeType: parse.NodeText, Text: []byte(text)}
 		root := &parse.ListNode{NodeType: parse.NodeList, Nodes: []parse.Node{wholeText}}
 		return map[string]*parse.Tree{name: {Name: name, ParseName: name, Root: root}}, nil
 	}
+
 	if len(text) > maxTemplate {
-		return nil, fmt.Errorf("template: %s:1: the template is larger than %d MiB. If the file is not a template, add it to %s", name, maxTemplate>>20, IgnoreFile)
+		return nil, fmt.Errorf("template: %s:1: the template is larger than %d MiB. If the file is not a template, add it to %s",
+			name, maxTemplate>>20, IgnoreFile)
 	}
-	defer recovered(&err)
-	return parse.Parse(name, text, config.left, config.right, s.functions, builtins)
+	defer recoverAsError(&err)
+	return parse.Parse(name, text, config.leftDelimiter, config.rightDelimiter, s.functions, builtins)
 }
 
-// recovered turns a panic into an error.
-func recovered(err *error) {
+// recoverAsError turns a panic into an error.
+func recoverAsError(err *error) {
 	if reason := recover(); reason != nil {
 		*err = fmt.Errorf("the template engine crashed: %v", reason)
 	}
 }
 
-// execute evaluates a file that was added before.
-func (s *set) execute(number int) (err error) {
+// execute evaluates the file with an index in sources, and stores the result in its [output].
+func (s *templateSet) execute(number int) (err error) {
 	out := s.sources[number]
-	s.current = number
-	out.number = number
+	s.currentFile = number
+	out.fileNumber = number
 	if s.session != nil {
 		s.session.Start()
 	}
-	defer recovered(&err)
+
+	defer recoverAsError(&err)
 	err = s.templates.ExecuteTemplate(s.run, fileName(number), s.run.values)
 	if errors.Is(err, errTooLarge) {
-		return &problem{line: s.run.line(), cause: errTooLarge.Error()}
+		// text/template returns an error of the writer without a line, so take that from the run.
+		return &problem{line: s.run.currentLine(), cause: errTooLarge.Error()}
 	}
 	if err != nil {
 		return err
 	}
-	content := append([]byte{}, s.run.top.Bytes()...)
+
+	// Even an empty content must not be nil, because that stands for a file that has failed.
+	content := append([]byte{}, s.run.fileOutput.Bytes()...)
 	out.content = content
 	out.marks = s.run.marks
-	out.evaluated = string(content) != out.text
+	out.evaluated = string(content) != out.templateText
 	return nil
 }
 
-// include evaluates a template by its name.
-func (s *set) include(name string, data any) (string, error) {
+// include is the template function of that name. It evaluates a named template, and returns its output.
+func (s *templateSet) include(name string, data any) (string, error) {
 	if known := s.templates.Lookup(name); known == nil || known.Tree == nil {
 		return "", fmt.Errorf("the template %q does not exist", name)
 	}
-	return s.run.nested(func() error {
+
+	return s.run.captureOutput(func() error {
 		if err := s.templates.ExecuteTemplate(s.run, name, data); err != nil {
-			return s.inner(err)
+			return s.nestedProblem(err)
 		}
 		return nil
 	})
 }
 
-// inner returns the error of an included template. It keeps only its own message, because each
-// template around it would repeat the message. The line becomes a part of the path to the error.
-func (s *set) inner(err error) error {
-	found := s.explain(err)
+// nestedProblem shortens the error of a template that include or tpl has evaluated. Otherwise, each template around
+// it would repeat the whole message.
+func (s *templateSet) nestedProblem(err error) error {
+	found := s.problemOf(err)
 	if found.line > 0 {
-		found.way = append([]string{fmt.Sprintf("in line %d", found.line)}, found.way...)
+		// The failed template is defined in the current file. The problem's own line is that of the outermost call,
+		// so this one moves into the call path.
+		found.callPath = append([]string{fmt.Sprintf("in line %d", found.line)}, found.callPath...)
 		found.line = 0
 	}
 	return found
 }
 
-// tpl evaluates a text. Other templates cannot use its definitions.
-func (s *set) tpl(text string, data any) (string, error) {
-	name, known := s.texts[text]
+// tpl is the template function of that name. It evaluates a text as a template, and returns its output. A text
+// without definitions is parsed only at its first use.
+func (s *templateSet) tpl(text string, data any) (string, error) {
+	name, known := s.tplNames[text]
 	if !known {
-		name = textName(len(s.texts))
-		trees, err := s.trees(name, text)
+		name = tplName(len(s.tplNames))
+		trees, err := s.parseTrees(name, text)
 		if err != nil {
-			return "", s.inner(err)
+			return "", s.nestedProblem(err)
 		}
 		if len(trees) > 1 {
-			return s.defining(name, text, data)
+			// The text defines templates, which must not replace those of the files.
+			return s.tplWithDefinitions(name, text, data)
 		}
-		if err := s.parse(s.templates, name, text, -1); err != nil {
+
+		if err := s.parseInto(s.templates, name, text, -1); err != nil {
 			return "", err
 		}
-		s.texts[text] = name
+		s.tplNames[text] = name
 	}
 	return s.include(name, data)
 }
 
-// defining evaluates a text that defines templates, in a copy of the set.
-func (s *set) defining(name, text string, data any) (string, error) {
+// tplWithDefinitions evaluates an argument of tpl in a copy of the set, so that its definitions end with the call.
+func (s *templateSet) tplWithDefinitions(name, text string, data any) (string, error) {
 	original := s.templates
 	defer func() { s.templates = original }()
+
 	copied, err := original.Clone()
 	if err != nil {
 		return "", err
 	}
-	if err := s.parse(copied, name, text, -1); err != nil {
-		return "", s.inner(err)
+	if err := s.parseInto(copied, name, text, -1); err != nil {
+		return "", s.nestedProblem(err)
 	}
+
 	s.templates = copied
 	return s.include(name, data)
 }

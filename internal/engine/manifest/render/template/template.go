@@ -31,7 +31,7 @@ type Input struct {
 	// KustomizationFiles are the possible names of a kustomization file. An included folder without
 	// one gets a file with the first name.
 	KustomizationFiles []string
-	// Foreign is a folder of FS with the files of other sources, which are never templates.
+	// Foreign is the folder of FS with a kustomization's remote bases. Their files are never templates.
 	Foreign string
 
 	// Values are the values of the user.
@@ -54,9 +54,9 @@ type Input struct {
 	Lookup lookup.Func
 	// Now is the time for the templates.
 	Now time.Time
-	// Generated are the values of previous evaluations.
+	// Generated are the stored results of functions such as randAlphaNum and now, from previous evaluations.
 	Generated component.Generated
-	// Unlike are values from which new ones differ; see [generate.Session.Avoid].
+	// Unlike are the generated values of the evaluation with which this one is compared. New values differ from them.
 	Unlike component.Generated
 	// ForComparison means that new values are never stored; see [generate.Session.ShareKeys].
 	ForComparison bool
@@ -73,26 +73,33 @@ func Evaluate(ctx context.Context, in Input) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	// The session makes random functions return their stored values. It is nil if no template seems to call one.
 	session, err := newSession(in, groups, nil)
 	if err != nil {
 		return nil, err
 	}
-	result, err := evaluate(ctx, in, groups, session)
+
+	result, err := evaluateGroups(ctx, in, groups, session)
 	if session != nil && err == nil {
 		if former := session.Former(); former != nil {
+			// A call has moved, for example into another helper template, and so has missed its stored password. That
+			// only shows at the end of an evaluation. Evaluate again, so that the call gets the password.
 			if session, err = newSession(in, groups, former); err != nil {
 				return nil, err
 			}
-			result, err = evaluate(ctx, in, groups, session)
+			result, err = evaluateGroups(ctx, in, groups, session)
 		}
 	}
+
 	if err != nil && session != nil && ctx.Err() == nil {
-		// The messages are about rewritten templates. The author understands those about the
-		// original ones.
-		if _, original := evaluate(ctx, in, groups, nil); original != nil {
-			err = original
+		// The session has rewritten the calls in the templates, so the messages quote code that the author has
+		// not written. Without a session, the same failure is reported with the original code.
+		if _, originalErr := evaluateGroups(ctx, in, groups, nil); originalErr != nil {
+			err = originalErr
 		}
 	}
+
 	if result != nil {
 		result.Notes = notes
 		result.Generated = in.Generated
@@ -103,9 +110,10 @@ func Evaluate(ctx context.Context, in Input) (*Result, error) {
 	return result, err
 }
 
-// evaluate evaluates all groups. session is nil if templates generate nothing, or if the values are
-// not needed.
-func evaluate(ctx context.Context, in Input, groups []*group, session *generate.Session) (*Result, error) {
+// evaluateGroups evaluates the folders, and builds a file system of their outputs and all other files of the source.
+// A folder that fails does not stop the others. session is nil if templates generate nothing, or if only the errors are
+// needed.
+func evaluateGroups(ctx context.Context, in Input, groups []*group, session *generate.Session) (*Result, error) {
 	result := &Result{files: map[string]*output{}, groups: groups}
 	var problems []error
 	for _, g := range groups {
@@ -118,9 +126,11 @@ func evaluate(ctx context.Context, in Input, groups []*group, session *generate.
 			result.files[out.name] = out
 		}
 	}
+
 	if err := result.addOutside(in); err != nil {
 		return nil, err
 	}
+
 	contents := make(map[string][]byte, len(result.files))
 	for name, out := range result.files {
 		contents[name] = out.content

@@ -14,11 +14,12 @@ import (
 
 // call is one call of a random function.
 type call struct {
+	// identity is the key under which the result is stored. place describes the call for users.
 	identity, function, place string
 	arguments                 []any
-	// made contains the identities of the generated values among the secret arguments, by their
-	// indexes.
-	made map[int]string
+	// generatedSecrets contains, by the index of a secret argument, the identity of the generated value that it is.
+	// The entry is empty for any other secret, such as a password from the user's values.
+	generatedSecrets map[int]string
 }
 
 // secretArguments contains the indexes of secret arguments: passwords, keys and CAs.
@@ -27,58 +28,64 @@ var secretArguments = map[string][]int{
 	"genCAWithKey": {2}, "genSelfSignedCertWithKey": {4}, "genSignedCert": {4}, "genSignedCertWithKey": {4, 5},
 }
 
-// identifying returns the arguments in the form in which they are part of the identity of the call.
+// identifyingArguments returns the arguments in the form in which they are part of the identity of the call.
 // The identity of a generated secret replaces the secret. Any other secret is omitted.
-func (c call) identifying() []any {
+func (c call) identifyingArguments() []any {
 	arguments := slices.Clone(c.arguments)
-	for _, place := range secretArguments[c.function] {
-		arguments[place] = unfiled(c.made[place])
+	for _, index := range secretArguments[c.function] {
+		arguments[index] = withoutFile(c.generatedSecrets[index])
 	}
 	return arguments
 }
 
-// madeOf returns the identity of the generated value from which the result derives.
-func (c call) madeOf() string {
-	for _, place := range secretArguments[c.function] {
-		if c.made[place] != "" {
-			return c.made[place]
+// derivesFrom returns the identity of the first generated secret among the arguments, such as the CA of a
+// certificate. It is empty if there is none.
+func (c call) derivesFrom() string {
+	for _, index := range secretArguments[c.function] {
+		if c.generatedSecrets[index] != "" {
+			return c.generatedSecrets[index]
 		}
 	}
 	return ""
 }
 
-// fits reports whether a stored result derives from the secrets in the arguments. For generated
-// secrets, this follows from the identity.
-func (c call) fits(result json.RawMessage) bool {
-	places := secretArguments[c.function]
-	hasOtherSecret := slices.ContainsFunc(places, func(place int) bool { return c.made[place] == "" })
+// matchesSecrets reports whether a stored result was made from the secrets that the call gets now. Generated secrets
+// are part of the call's identity, so they match. Others are not, so the result has to be verified against them.
+func (c call) matchesSecrets(result json.RawMessage) bool {
+	indexes := secretArguments[c.function]
+	hasOtherSecret := slices.ContainsFunc(indexes, func(index int) bool { return c.generatedSecrets[index] == "" })
 	if !hasOtherSecret {
 		return true
 	}
+
 	var text string
-	_ = json.Unmarshal(result, &text) // a certificate is no text
+	_ = json.Unmarshal(result, &text) // This fails for a certificate, which is checked below.
 	switch c.function {
 	case "shuffle":
-		return sortedRunes(text) == sortedRunes(c.text(0))
+		return sortedRunes(text) == sortedRunes(c.stringArgument(0))
 	case "bcrypt":
-		return bcrypt.CompareHashAndPassword([]byte(text), []byte(c.text(0))) == nil
+		return bcrypt.CompareHashAndPassword([]byte(text), []byte(c.stringArgument(0))) == nil
 	case "htpasswd":
 		_, hash, _ := strings.Cut(text, ":")
-		return bcrypt.CompareHashAndPassword([]byte(hash), []byte(c.text(1))) == nil
+		return bcrypt.CompareHashAndPassword([]byte(hash), []byte(c.stringArgument(1))) == nil
 	case "encryptAES":
 		decrypt, _ := sprig.TxtFuncMap()["decryptAES"].(func(string, string) (string, error))
-		plain, err := decrypt(c.text(0), text)
-		return err == nil && plain == c.text(1)
+		plain, err := decrypt(c.stringArgument(0), text)
+		return err == nil && plain == c.stringArgument(1)
 	}
+
+	// The remaining functions return certificates.
 	found := certificateOf(result)
-	for _, place := range places {
-		switch argument := c.arguments[place].(type) {
+	for _, index := range indexes {
+		switch argument := c.arguments[index].(type) {
 		case string:
-			if c.made[place] == "" && !found.hasKey(argument) {
+			// The argument is a private key.
+			if c.generatedSecrets[index] == "" && !found.hasKey(argument) {
 				return false
 			}
 		default:
-			if c.made[place] == "" && !found.isSignedBy(certificateOf(argument)) {
+			// The argument is a CA.
+			if c.generatedSecrets[index] == "" && !found.isSignedBy(certificateOf(argument)) {
 				return false
 			}
 		}
@@ -86,9 +93,9 @@ func (c call) fits(result json.RawMessage) bool {
 	return true
 }
 
-// text returns an argument that is a text.
-func (c call) text(place int) string {
-	text, _ := c.arguments[place].(string)
+// stringArgument returns an argument that is a text.
+func (c call) stringArgument(index int) string {
+	text, _ := c.arguments[index].(string)
 	return text
 }
 
@@ -106,11 +113,12 @@ type certificate struct {
 
 // certificateOf returns a certificate of sprig. It is empty if the value is not a certificate.
 func certificateOf(value any) (found certificate) {
+	// A stored value is JSON already. An argument has a type that sprig does not export, so convert it through JSON.
 	text, ok := value.(json.RawMessage)
 	if !ok {
 		text, _ = json.Marshal(value)
 	}
-	_ = json.Unmarshal(text, &found) // what is of another type is no certificate
+	_ = json.Unmarshal(text, &found) // For a value of another type, found stays empty.
 	return found
 }
 
@@ -122,16 +130,16 @@ func (c certificate) hasKey(key string) bool {
 
 // isSignedBy reports whether a CA signed the certificate.
 func (c certificate) isSignedBy(ca certificate) bool {
-	own := c.parsed()
-	signer := ca.parsed()
+	own := c.parse()
+	signer := ca.parse()
 	if own == nil || signer == nil {
 		return false
 	}
 	return signer.CheckSignature(own.SignatureAlgorithm, own.RawTBSCertificate, own.Signature) == nil
 }
 
-// parsed returns the parsed certificate; nil if it is not valid.
-func (c certificate) parsed() *x509.Certificate {
+// parse returns the parsed certificate; nil if it is not valid.
+func (c certificate) parse() *x509.Certificate {
 	block, _ := pem.Decode([]byte(c.Cert))
 	if block == nil {
 		return nil

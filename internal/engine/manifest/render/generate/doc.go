@@ -9,9 +9,12 @@
 // of a template, a variable gets the functions of a [Session]. Calls then use these functions.
 // Arguments, pipes and the types of results do not change:
 //
-//	randAlphaNum 10   ->  call (call $_generated.value "randAlphaNum" SITE) 10
+//	randAlphaNum 10   ->  call (call $_generated.value "randAlphaNum" SITE PLACE) 10
 //	include NAME .    ->  include (call $_generated.enter SITE NAME) . | call $_generated.leave
 //	tpl TEXT .        ->  tpl (call $_generated.text SITE TEXT) . | call $_generated.leave
+//
+// SITE says what the result is used for, such as the object and the YAML key that get it. PLACE shows the
+// call to users.
 //
 // Messages about a rewritten template contain wrong columns. If a template fails, callers evaluate
 // the original again, and report its error.

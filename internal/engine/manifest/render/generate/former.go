@@ -5,26 +5,29 @@ import (
 	"strings"
 )
 
-// find returns the identity under which the value of a call is stored. It is that of the call, the
-// one from [Session.Former], or the one with the previous name of the file. The value keeps this
-// identity.
-func (s *Session) find(identity string) string {
+// storedIdentity returns the identity under which the value of a call is stored. It tries the call's own, then the
+// one from [Session.Former], and then the same identity in a file that no longer exists. Without a match, it returns
+// the call's own. A value that is found under another identity stays stored there.
+func (s *Session) storedIdentity(identity string) string {
 	if _, ok := s.stored[identity]; ok {
 		return identity
 	}
 	if former, ok := s.former[identity]; ok {
 		return former
 	}
-	own := unfiled(identity)
-	candidates := s.storedWhere(identity, func(other string) bool { return unfiled(other) == own })
+
+	// A new version of the chart may have renamed the file. With several candidates, it is unknown which one that
+	// was.
+	own := withoutFile(identity)
+	candidates := s.storedWhere(identity, func(other string) bool { return withoutFile(other) == own })
 	if len(candidates) != 1 {
 		return identity
 	}
 	return candidates[0]
 }
 
-// storedWhere returns the identities of stored values that may belong to the file of a call: those
-// of the same file, and those of files that no longer exist.
+// storedWhere returns the matching identities of stored values that may belong to the file of a call. These are the
+// values of the same file, and of files that no longer exist. call is the call's identity.
 func (s *Session) storedWhere(call string, matches func(identity string) bool) []string {
 	file, _, _ := strings.Cut(call, "#")
 	var found []string
@@ -46,13 +49,16 @@ func (s *Session) storedWhere(call string, matches func(identity string) bool) [
 // The result is only known at the end of a rendering. If it is not nil, the caller must repeat the
 // rendering with it.
 func (s *Session) Former() map[string]string {
-	asking := map[string][]string{}
+	missedByResult := map[string][]string{}
 	for _, call := range s.missed {
-		asking[resultOf(call)] = append(asking[resultOf(call)], call)
+		missedByResult[resultPartOf(call)] = append(missedByResult[resultPartOf(call)], call)
 	}
+
 	found := map[string]string{}
-	for result, calls := range asking {
-		unused := s.storedWhere(calls[0], func(identity string) bool { return resultOf(identity) == result && !s.used[identity] })
+	for result, calls := range missedByResult {
+		unused := s.storedWhere(calls[0], func(identity string) bool {
+			return resultPartOf(identity) == result && !s.used[identity]
+		})
 		if len(calls) == 1 && len(unused) == 1 {
 			found[calls[0]] = unused[0]
 		}
@@ -60,18 +66,21 @@ func (s *Session) Former() map[string]string {
 	if len(found) == 0 {
 		return nil
 	}
+
+	// If this rendering is already a repetition, the next one also needs the matches that it was given.
 	maps.Copy(found, s.former)
 	return found
 }
 
-// unfiled returns an identity without its file.
-func unfiled(identity string) string {
+// withoutFile returns an identity, which has the form "file#result.call.number", without its file.
+func withoutFile(identity string) string {
 	_, own, _ := strings.Cut(identity, "#")
 	return own
 }
 
-// resultOf returns the part of an identity that describes the use of the result in the file.
-func resultOf(identity string) string {
-	result, _, _ := strings.Cut(unfiled(identity), ".")
+// resultPartOf returns the part "result" of an identity. It covers the function, its arguments, and where the file
+// uses the value, but not the included templates that lead to the call.
+func resultPartOf(identity string) string {
+	result, _, _ := strings.Cut(withoutFile(identity), ".")
 	return result
 }

@@ -29,8 +29,9 @@ const (
 
 // kinds contains the functions that are not repeatable.
 var kinds = map[string]Kind{
-	"randAlphaNum": Random, "randAlpha": Random, "randAscii": Random, "randNumeric": Random, "randBytes": Random, "randInt": Random,
-	"shuffle": Random, "uuidv4": Random, "bcrypt": Random, "htpasswd": Random, "encryptAES": Random, "genPrivateKey": Random,
+	"randAlphaNum": Random, "randAlpha": Random, "randAscii": Random, "randNumeric": Random,
+	"randBytes": Random, "randInt": Random, "shuffle": Random, "uuidv4": Random,
+	"bcrypt": Random, "htpasswd": Random, "encryptAES": Random, "genPrivateKey": Random,
 	"genCA": Random, "genCAWithKey": Random, "genSelfSignedCert": Random, "genSelfSignedCertWithKey": Random,
 	"genSignedCert": Random, "genSignedCertWithKey": Random,
 
@@ -51,10 +52,11 @@ func ClockFunctions(now func() time.Time) template.FuncMap {
 	inZone := func(format string, date any, zone string) string {
 		location, err := time.LoadLocation(zone)
 		if err != nil {
-			location = time.UTC
+			location = time.UTC // sprig also falls back to UTC for an unknown zone.
 		}
 		return timeOf(date, now).In(location).Format(format)
 	}
+
 	round, _ := sprig.TxtFuncMap()["durationRound"].(func(any) string)
 	return template.FuncMap{
 		"now":            func() time.Time { return now().UTC() },
@@ -68,6 +70,7 @@ func ClockFunctions(now func() time.Time) template.FuncMap {
 		"mustToDate":     time.Parse,
 		"durationRound": func(duration any) string {
 			if date, ok := duration.(time.Time); ok {
+				// Given a time, sprig would read the real clock to compute its age.
 				duration = int64(now().Sub(date))
 			}
 			return round(duration)
@@ -75,7 +78,8 @@ func ClockFunctions(now func() time.Time) template.FuncMap {
 	}
 }
 
-// timeOf returns the time that sprig reads from a value. For other values, it is the current time.
+// timeOf converts the date argument of a function as sprig does: a number is Unix time, and an unknown type means
+// now.
 func timeOf(value any, now func() time.Time) time.Time {
 	switch v := value.(type) {
 	case time.Time:
@@ -113,15 +117,17 @@ func OrderedFunctions() template.FuncMap {
 	}
 }
 
-// itemsOf turns a number into a sequence of pairs, because a loop over a number cannot have two
-// variables. It does not change other values.
-func itemsOf(over any) any {
+// withLoopKeys prepares the value of a rewritten range, which always has variables for key and item. A range over a
+// number allows only one variable, so the number becomes a sequence of pairs. Other values stay as they are.
+func withLoopKeys(over any) any {
 	number := reflect.ValueOf(over)
 	if !number.CanInt() {
 		return over
 	}
+
 	return iter.Seq2[int, any](func(yield func(int, any) bool) {
 		for i := range int(number.Int()) {
+			// As in the original loop, the item has the type of the number.
 			if !yield(i, reflect.ValueOf(i).Convert(number.Type()).Interface()) {
 				return
 			}
@@ -129,8 +135,8 @@ func itemsOf(over any) any {
 	})
 }
 
-// naming contains the fields that identify an item of a list, the most common ones first.
-var naming = []string{
+// namingFields contains the fields that identify an item of a list, the most common ones first.
+var namingFields = []string{
 	"name", "username", "userName", "user", "login", "id", "key", "email", "host", "hostname",
 	"secretName", "existingSecret", "fullname", "database", "title",
 }
@@ -139,12 +145,16 @@ var naming = []string{
 // because new items may be inserted before it.
 func itemName(key, item any) string {
 	if kind := reflect.ValueOf(key).Kind(); kind == reflect.String {
+		// The loop is over a map, whose keys do not shift.
 		return fmt.Sprint(key)
 	}
 	fields := reflect.ValueOf(item)
 	if fields.Kind() != reflect.Map || fields.Type().Key().Kind() != reflect.String {
+		// An item without fields, such as a string, is identified by its value.
 		return digest(item)
 	}
+
+	// field returns a field of the item if it is a string or a number, and otherwise "".
 	field := func(name string) string {
 		value := fields.MapIndex(reflect.ValueOf(name).Convert(fields.Type().Key()))
 		if !value.IsValid() || !value.CanInterface() {
@@ -158,7 +168,9 @@ func itemName(key, item any) string {
 		}
 		return ""
 	}
-	for _, name := range naming {
+
+	// An item such as {name: alice, role: admin} keeps its password when its other fields change.
+	for _, name := range namingFields {
 		if found := field(name); found != "" {
 			return cmp.Or(field("namespace"), "-") + "/" + found
 		}

@@ -11,25 +11,28 @@ import (
 // texts may be equal by chance.
 const shortestSecret = 6
 
-// texts contains the identities of generated values by their texts: passwords, keys and
+// textIndex contains the identities of generated values by their texts: passwords, keys and
 // certificates.
-type texts map[string]string
+type textIndex map[string]string
 
-// add adds a value. If several values have the same text, the first identity in alphabetical
-// order is used, so that the result is always the same.
-func (t texts) add(identity string, value component.GeneratedValue) {
+// add adds the texts of a generated value: the string itself, or a certificate and its key.
+func (t textIndex) add(identity string, value component.GeneratedValue) {
 	var text string
 	if err := json.Unmarshal(value.Value, &text); err != nil {
+		// The value is no string. Unless it is a certificate, both texts are empty, and are not added.
 		found := certificateOf(value.Value)
 		t.addText(found.Cert, identity)
-		if !strings.HasSuffix(value.Function, "WithKey") { // otherwise the key is that of another value
+		// A function such as genCAWithKey got its key as an argument, so the key is not this value's own.
+		if !strings.HasSuffix(value.Function, "WithKey") {
 			text = found.Key
 		}
 	}
 	t.addText(text, identity)
 }
 
-func (t texts) addText(text, identity string) {
+// addText adds a text, unless it is too short. If several values have the same text, the first identity in
+// alphabetical order wins, so that the result does not depend on the order of a map.
+func (t textIndex) addText(text, identity string) {
 	text = strings.TrimSpace(text)
 	known, ok := t[text]
 	comesFirst := !ok || identity < known
@@ -38,24 +41,26 @@ func (t texts) addText(text, identity string) {
 	}
 }
 
-// recognise finds the generated values among the secret arguments of a call. Templates may have
-// read them back from an object.
-func (s *Session) recognise(c *call) {
+// findGeneratedSecrets notes in the call which of its secret arguments are generated values, as in bcrypt $password.
+// It compares texts, because a template may have read the password back from a Secret with lookup.
+func (s *Session) findGeneratedSecrets(c *call) {
 	if len(secretArguments[c.function]) == 0 {
 		return
 	}
-	if s.texts == nil {
-		s.texts = texts{}
+	if s.identityByText == nil {
+		s.identityByText = textIndex{}
 		for identity, value := range s.Values() {
-			s.texts.add(identity, value)
+			s.identityByText.add(identity, value)
 		}
 	}
-	c.made = map[int]string{}
-	for _, place := range secretArguments[c.function] {
-		text, ok := c.arguments[place].(string)
+
+	c.generatedSecrets = map[int]string{}
+	for _, index := range secretArguments[c.function] {
+		text, ok := c.arguments[index].(string)
 		if !ok {
-			text = certificateOf(c.arguments[place]).Cert
+			// The only secret argument that is no string is a CA.
+			text = certificateOf(c.arguments[index]).Cert
 		}
-		c.made[place] = s.texts[strings.TrimSpace(text)]
+		c.generatedSecrets[index] = s.identityByText[strings.TrimSpace(text)]
 	}
 }

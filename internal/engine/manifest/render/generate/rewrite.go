@@ -7,8 +7,8 @@ import (
 	"text/template/parse"
 )
 
-// variable is the variable with the functions of a [Session] in rewritten templates.
-const variable = "$_generated"
+// helpersVariable is the variable with the functions of a [Session] in rewritten templates.
+const helpersVariable = "$_generated"
 
 // Source is the text of a file with templates.
 type Source struct {
@@ -25,65 +25,78 @@ type Source struct {
 	WatchOnly bool
 }
 
-// Rewrite replaces the calls in a parsed template, in place. main means that the tree is the file
-// itself, and not a template that it defines. Rewrite reports whether it has replaced anything.
+// Rewrite replaces the calls of functions that are not repeatable, and announces each include to the session. It
+// changes the tree in place, and reports whether it has replaced anything. main means that the tree is the file
+// itself, and not a template that it defines.
 func (s Source) Rewrite(tree *parse.Tree, main bool) bool {
 	if tree == nil || tree.Root == nil {
 		return false
 	}
+
 	r := &rewriter{source: s, sites: newSites(s, tree.Root)}
-	r.list(tree.Root)
-	if !r.used {
+	r.rewriteList(tree.Root)
+	if !r.usesHelpers {
 		return false
 	}
+
+	// Each template needs its own declaration of the variable, because templates do not share variables.
 	pos := tree.Root.Pos
-	start := []parse.Node{assign(pos, variable, s.Open)}
+	start := []parse.Node{assignNode(pos, helpersVariable, s.Open)}
 	if main && s.File != "" {
-		start = append(start, assign(pos, "$_", r.call(pos, "begin", text(pos, s.File))))
+		// Tell the session which file the following calls belong to. An argument of tpl belongs to its caller's file.
+		start = append(start, assignNode(pos, "$_", r.helperCall(pos, "begin", stringNode(pos, s.File))))
 	}
 	tree.Root.Nodes = append(start, tree.Root.Nodes...)
 	return true
 }
 
-// rewriter rewrites one template.
+// rewriter rewrites one template, so that it calls the helpers of [Session.Helpers]. The helpers get the site of each
+// call: a text that says what the value is used for, such as the object and the YAML key.
 type rewriter struct {
 	source Source
 	sites  *sites
-	// used means that a helper is called.
-	used bool
-	// loops are the variables of the loops around the current node, as pairs of key and item.
-	// named counts all loops.
-	loops     []string
-	loopsUsed bool
-	named     int
+	// usesHelpers means that a helper is called.
+	usesHelpers bool
+	// loopVariables are the variables of the loops around the current node, as pairs of key and item.
+	loopVariables []string
+	// usesLoopVariables means that a call in the current loop has been given these variables.
+	usesLoopVariables bool
+	// loopCount counts all loops so far, and gives their variables unique names.
+	loopCount int
 }
 
-func (r *rewriter) list(list *parse.ListNode) {
+// rewriteList rewrites the body of a template, or of an if, with or range.
+func (r *rewriter) rewriteList(list *parse.ListNode) {
 	if list == nil {
-		return
+		return // There is no else.
 	}
+
 	nodes := make([]parse.Node, 0, len(list.Nodes))
 	for _, node := range list.Nodes {
 		switch n := node.(type) {
 		case *parse.ActionNode:
-			r.pipe(n.Pipe, r.siteOf(n.Pipe))
+			r.rewritePipe(n.Pipe, r.siteOf(n.Pipe))
 		case *parse.IfNode:
-			r.branch(&n.BranchNode)
+			r.rewriteBranch(&n.BranchNode)
 		case *parse.WithNode:
-			r.branch(&n.BranchNode)
+			r.rewriteBranch(&n.BranchNode)
 		case *parse.RangeNode:
-			r.loop(&n.BranchNode)
+			r.rewriteLoop(&n.BranchNode)
 		case *parse.TemplateNode:
 			if r.source.WatchOnly {
-				r.pipe(n.Pipe, "")
+				// Identities are not needed, so the session is not told about the included template.
+				r.rewritePipe(n.Pipe, "")
 				break
 			}
-			site := r.sites.at(n.Pos)
-			arguments := append([]parse.Node{text(n.Pos, site), text(n.Pos, n.Name)}, r.items(n.Pos)...)
-			enter := r.call(n.Pos, "enter", arguments...)
-			r.pipe(n.Pipe, site)
-			leave := r.call(n.Pos, "leave", text(n.Pos, ""))
-			nodes = append(nodes, assign(n.Pos, "$_", enter), node, assign(n.Pos, "$_", leave))
+
+			// Unlike include, {{ template }} is no part of a pipeline, so enter and leave become actions around it.
+			// They are assignments, which print nothing.
+			site := r.sites.ofPosition(n.Pos)
+			arguments := append([]parse.Node{stringNode(n.Pos, site), stringNode(n.Pos, n.Name)}, r.loopArguments(n.Pos)...)
+			enter := r.helperCall(n.Pos, "enter", arguments...)
+			r.rewritePipe(n.Pipe, site)
+			leave := r.helperCall(n.Pos, "leave", stringNode(n.Pos, ""))
+			nodes = append(nodes, assignNode(n.Pos, "$_", enter), node, assignNode(n.Pos, "$_", leave))
 			continue
 		}
 		nodes = append(nodes, node)
@@ -91,13 +104,13 @@ func (r *rewriter) list(list *parse.ListNode) {
 	list.Nodes = nodes
 }
 
-// siteOf returns the site of a pipeline. It is empty if the pipeline cannot generate a value,
-// because only the identity of a value contains it.
+// siteOf returns the site of a pipeline. A site is only needed for the identity of a value. So it is empty with
+// WatchOnly, and if the pipeline cannot generate a value.
 func (r *rewriter) siteOf(pipe *parse.PipeNode) string {
 	if r.source.WatchOnly || !mayGenerate(pipe) {
 		return ""
 	}
-	return r.sites.of(pipe)
+	return r.sites.ofPipeline(pipe)
 }
 
 // mayGenerate reports whether an expression calls another template, or a function that is not
@@ -105,168 +118,194 @@ func (r *rewriter) siteOf(pipe *parse.PipeNode) string {
 func mayGenerate(node parse.Node) bool {
 	switch n := node.(type) {
 	case *parse.PipeNode:
-		return slices.ContainsFunc(n.Cmds, func(command *parse.CommandNode) bool { return slices.ContainsFunc(command.Args, mayGenerate) })
+		return slices.ContainsFunc(n.Cmds, func(command *parse.CommandNode) bool {
+			return slices.ContainsFunc(command.Args, mayGenerate)
+		})
 	case *parse.ChainNode:
 		return mayGenerate(n.Node)
 	case *parse.IdentifierNode:
-		return including[n.Ident] != "" || KindOf(n.Ident) != Repeatable
+		return includeHelpers[n.Ident] != "" || KindOf(n.Ident) != Repeatable
 	}
 	return false
 }
 
-// including contains the functions that evaluate another template, with the helpers that announce
+// includeHelpers contains the functions that evaluate another template, with the helpers that announce
 // them.
-var including = map[string]string{"include": "enter", "tpl": "text"}
+var includeHelpers = map[string]string{"include": "enter", "tpl": "text"}
 
-func (r *rewriter) branch(branch *parse.BranchNode) {
-	r.pipe(branch.Pipe, r.siteOf(branch.Pipe))
-	r.list(branch.List)
-	r.list(branch.ElseList)
+func (r *rewriter) rewriteBranch(branch *parse.BranchNode) {
+	r.rewritePipe(branch.Pipe, r.siteOf(branch.Pipe))
+	r.rewriteList(branch.List)
+	r.rewriteList(branch.ElseList)
 }
 
-// loop rewrites a loop. If a call in it needs the item, the loop gets its own variables for key and
-// item, and assigns them to the original variables.
-func (r *rewriter) loop(branch *parse.BranchNode) {
-	r.pipe(branch.Pipe, r.siteOf(branch.Pipe))
-	r.named++
-	number := strconv.Itoa(r.named)
-	around := r.loopsUsed
+// rewriteLoop rewrites a range. A call in its body needs the current key and item for its identity, so that each item
+// gets its own password. In that case, {{ range $user := .users }} becomes
+//
+// {{ range $_key1, $_item1 := .users | call $_generated.items }}{{ $user := $_item1 }}
+func (r *rewriter) rewriteLoop(branch *parse.BranchNode) {
+	r.rewritePipe(branch.Pipe, r.siteOf(branch.Pipe))
+
+	r.loopCount++
+	number := strconv.Itoa(r.loopCount)
+	usedBefore := r.usesLoopVariables
 	key := "$_key" + number
 	item := "$_item" + number
-	r.loops = append(r.loops, key, item)
-	r.loopsUsed = false
-	r.list(branch.List)
-	inside := r.loopsUsed
-	r.loops = r.loops[:len(r.loops)-2]
-	r.loopsUsed = around || inside
-	r.list(branch.ElseList)
-	if !inside {
+
+	// Rewrite the body, and find out whether it uses the variables. If so, it also uses those of the outer loops.
+	r.loopVariables = append(r.loopVariables, key, item)
+	r.usesLoopVariables = false
+	r.rewriteList(branch.List)
+	usedInBody := r.usesLoopVariables
+	r.loopVariables = r.loopVariables[:len(r.loopVariables)-2]
+	r.usesLoopVariables = usedBefore || usedInBody
+	r.rewriteList(branch.ElseList)
+	if !usedInBody {
 		return
 	}
+
+	// Give the author's variables their values. Of two variables, the first is the key. A single one is the item.
 	pipe := branch.Pipe
 	pos := branch.Pipe.Pos
-	var own []parse.Node
+	var assignments []parse.Node
 	for i, declared := range pipe.Decl {
 		from := item
 		if i == 0 && len(pipe.Decl) == 2 {
 			from = key
 		}
-		action := assign(pos, declared.Ident[0], command(pos, named(pos, from)))
-		action.Pipe.IsAssign = pipe.IsAssign
-		own = append(own, action)
+		action := assignNode(pos, declared.Ident[0], commandNode(pos, variableNode(pos, from)))
+		action.Pipe.IsAssign = pipe.IsAssign // Keep the author's "=" or ":=".
+		assignments = append(assignments, action)
 	}
-	branch.List.Nodes = append(own, branch.List.Nodes...)
+	branch.List.Nodes = append(assignments, branch.List.Nodes...)
 	if branch.ElseList != nil {
-		branch.ElseList.Nodes = append(own, branch.ElseList.Nodes...)
+		// The variables of a range are also visible in its else.
+		branch.ElseList.Nodes = append(assignments, branch.ElseList.Nodes...)
 	}
-	pipe.Decl = []*parse.VariableNode{named(pos, key), named(pos, item)}
+
+	pipe.Decl = []*parse.VariableNode{variableNode(pos, key), variableNode(pos, item)}
 	pipe.IsAssign = false
-	pipe.Cmds = append(pipe.Cmds, r.call(pos, "items"))
+	pipe.Cmds = append(pipe.Cmds, r.helperCall(pos, "items"))
 }
 
-// pipe rewrites the commands of a pipeline. site describes the use of its value.
-func (r *rewriter) pipe(pipe *parse.PipeNode, site string) {
+// rewritePipe rewrites the commands of a pipeline. site describes the use of its value.
+func (r *rewriter) rewritePipe(pipe *parse.PipeNode, site string) {
 	if pipe == nil {
-		return
+		return // {{ template "name" }} has no pipeline.
 	}
+
 	commands := make([]*parse.CommandNode, 0, len(pipe.Cmds))
 	for _, command := range pipe.Cmds {
 		commands = append(commands, command)
-		includes := r.command(command, site)
+		includes := r.rewriteCommand(command, site)
 		if includes {
-			commands = append(commands, r.call(command.Pos, "leave"))
+			commands = append(commands, r.helperCall(command.Pos, "leave"))
 		}
 	}
 	pipe.Cmds = commands
 }
 
-// command rewrites a call with its arguments. It reports whether the call includes a template. The
-// helper leave must be called after it.
-func (r *rewriter) command(command *parse.CommandNode, site string) (includes bool) {
+// rewriteCommand rewrites a command with its arguments. It returns true if it has announced an include or tpl to the
+// session. The caller must then pipe the result into the helper leave.
+func (r *rewriter) rewriteCommand(command *parse.CommandNode, site string) (includes bool) {
 	function, isCall := command.Args[0].(*parse.IdentifierNode)
-	own := site
+	commandSite := site
+
+	// In set $data "password" (randAlphaNum 10), the map and the key say what the value is for. So they extend the
+	// site of the arguments behind them, as does any string constant.
 	if isCall && function.Ident == "set" && len(command.Args) > 1 {
-		site += " " + r.sites.word(command.Args[1].Position())
+		site += " " + r.sites.variableAt(command.Args[1].Position())
 	}
+	// Package template inserts calls such as _field, whose strings the author has not written.
 	isInternalCall := isCall && strings.HasPrefix(function.Ident, "_")
 	for i, argument := range command.Args {
+		// The name of the called function is handled below.
 		if i > 0 || !isCall {
-			command.Args[i] = r.argument(argument, site)
+			command.Args[i] = r.rewriteArgument(argument, site)
 		}
 		if constant, ok := argument.(*parse.StringNode); ok && !isInternalCall {
-			site += " " + constant.Text // what a value is for often stands in front of it
+			site += " " + constant.Text
 		}
 	}
 	if !isCall {
 		return false
 	}
+
 	pos := function.Pos
-	helper := including[function.Ident]
+	helper := includeHelpers[function.Ident]
 	switch {
 	case helper != "" && len(command.Args) > 1 && !r.source.WatchOnly:
-		arguments := append([]parse.Node{text(pos, own), command.Args[1]}, r.items(pos)...)
-		command.Args[1] = pipeOf(pos, r.call(pos, helper, arguments...))
+		// Pass the first argument of include or tpl through the helper that tells the session about it.
+		arguments := append([]parse.Node{stringNode(pos, commandSite), command.Args[1]}, r.loopArguments(pos)...)
+		command.Args[1] = pipeNode(pos, r.helperCall(pos, helper, arguments...))
 		return true
 	case function.Ident == "tpl" && len(command.Args) > 1:
-		command.Args[1] = pipeOf(pos, r.call(pos, "rewrite", command.Args[1]))
+		// Only WatchOnly gets here. The text must still be rewritten, because it may call a random function.
+		command.Args[1] = pipeNode(pos, r.helperCall(pos, "rewrite", command.Args[1]))
 	case KindOf(function.Ident) != Repeatable:
-		wholeNumbers(command.Args[1:])
-		replacement := []parse.Node{parse.NewIdentifier("call").SetPos(pos), r.function(function, own)}
+		// randAlphaNum 10 becomes call REPLACEMENT 10.
+		dropZeroFractions(command.Args[1:])
+		replacement := []parse.Node{parse.NewIdentifier("call").SetPos(pos), r.replacementFor(function, commandSite)}
 		command.Args = append(replacement, command.Args[1:]...)
 	}
 	return false
 }
 
-// argument rewrites an operand and returns its replacement.
-func (r *rewriter) argument(node parse.Node, site string) parse.Node {
+// rewriteArgument rewrites an operand and returns its replacement.
+func (r *rewriter) rewriteArgument(node parse.Node, site string) parse.Node {
 	switch n := node.(type) {
 	case *parse.PipeNode:
-		r.pipe(n, site)
+		r.rewritePipe(n, site)
 	case *parse.ChainNode:
-		n.Node = r.argument(n.Node, site)
+		n.Node = r.rewriteArgument(n.Node, site)
 	case *parse.IdentifierNode:
+		// A function without arguments needs no parentheses, such as now in {{ date "2006" now }}.
 		if KindOf(n.Ident) != Repeatable {
-			return pipeOf(n.Pos, command(n.Pos, parse.NewIdentifier("call").SetPos(n.Pos), r.function(n, site)))
+			return pipeNode(n.Pos, commandNode(n.Pos, parse.NewIdentifier("call").SetPos(n.Pos), r.replacementFor(n, site)))
 		}
 	}
 	return node
 }
 
-// function returns the expression that replaces a function.
-func (r *rewriter) function(function *parse.IdentifierNode, site string) parse.Node {
+// replacementFor returns the expression that replaces a function.
+func (r *rewriter) replacementFor(function *parse.IdentifierNode, site string) parse.Node {
 	pos := function.Pos
 	if KindOf(function.Ident) == Unordered {
-		r.used = true
-		return named(pos, variable, function.Ident)
+		// keys and values have sorted variants among the helpers, and nothing has to be stored.
+		r.usesHelpers = true
+		return variableNode(pos, helpersVariable, function.Ident)
 	}
+
+	// place shows the call to users. An argument of tpl has no file, and is not quoted, because it may be secret.
 	place := function.Ident
 	if r.source.File != "" {
-		place = r.source.File + ": " + r.sites.call(pos)
+		place = r.source.File + ": " + r.sites.callText(pos)
 	}
-	arguments := append([]parse.Node{text(pos, function.Ident), text(pos, site), text(pos, place)}, r.items(pos)...)
-	return pipeOf(pos, r.call(pos, "value", arguments...))
+	arguments := append([]parse.Node{stringNode(pos, function.Ident), stringNode(pos, site), stringNode(pos, place)},
+		r.loopArguments(pos)...)
+	return pipeNode(pos, r.helperCall(pos, "value", arguments...))
 }
 
-// items returns the variables of all loops around a call.
-func (r *rewriter) items(pos parse.Pos) []parse.Node {
-	nodes := make([]parse.Node, len(r.loops))
-	for i, name := range r.loops {
-		nodes[i] = named(pos, name)
+// loopArguments returns the variables of all loops around a call, and notes that these loops must declare them.
+func (r *rewriter) loopArguments(pos parse.Pos) []parse.Node {
+	nodes := make([]parse.Node, len(r.loopVariables))
+	for i, name := range r.loopVariables {
+		nodes[i] = variableNode(pos, name)
 	}
-	r.loopsUsed = r.loopsUsed || len(nodes) > 0
+	r.usesLoopVariables = r.usesLoopVariables || len(nodes) > 0
 	return nodes
 }
 
-// call returns the call of a helper.
-func (r *rewriter) call(pos parse.Pos, helper string, arguments ...parse.Node) *parse.CommandNode {
-	r.used = true
-	callee := []parse.Node{parse.NewIdentifier("call").SetPos(pos), named(pos, variable, helper)}
-	return command(pos, append(callee, arguments...)...)
+// helperCall returns the command "call $_generated.HELPER ARGUMENTS", and notes that the variable must be declared.
+func (r *rewriter) helperCall(pos parse.Pos, helper string, arguments ...parse.Node) *parse.CommandNode {
+	r.usesHelpers = true
+	callee := []parse.Node{parse.NewIdentifier("call").SetPos(pos), variableNode(pos, helpersVariable, helper)}
+	return commandNode(pos, append(callee, arguments...)...)
 }
 
-// wholeNumbers removes the fraction of constants like 365.0. Functions only accept them as whole
-// numbers if they are called directly.
-func wholeNumbers(arguments []parse.Node) {
+// dropZeroFractions turns constants like 365.0 into 365. text/template converts them for an int parameter in a direct
+// call, but passes a float through the function "call".
+func dropZeroFractions(arguments []parse.Node) {
 	for _, argument := range arguments {
 		if number, ok := argument.(*parse.NumberNode); ok && number.IsInt {
 			number.Text = strconv.FormatInt(number.Int64, 10)
@@ -274,25 +313,25 @@ func wholeNumbers(arguments []parse.Node) {
 	}
 }
 
-func command(pos parse.Pos, arguments ...parse.Node) *parse.CommandNode {
+func commandNode(pos parse.Pos, arguments ...parse.Node) *parse.CommandNode {
 	return &parse.CommandNode{NodeType: parse.NodeCommand, Pos: pos, Args: arguments}
 }
 
-func pipeOf(pos parse.Pos, command *parse.CommandNode) *parse.PipeNode {
+func pipeNode(pos parse.Pos, command *parse.CommandNode) *parse.PipeNode {
 	return &parse.PipeNode{NodeType: parse.NodePipe, Pos: pos, Cmds: []*parse.CommandNode{command}}
 }
 
-func named(pos parse.Pos, name ...string) *parse.VariableNode {
+func variableNode(pos parse.Pos, name ...string) *parse.VariableNode {
 	return &parse.VariableNode{NodeType: parse.NodeVariable, Pos: pos, Ident: name}
 }
 
-func text(pos parse.Pos, value string) parse.Node {
+func stringNode(pos parse.Pos, value string) parse.Node {
 	return &parse.StringNode{NodeType: parse.NodeString, Pos: pos, Quoted: strconv.Quote(value), Text: value}
 }
 
-// assign returns the action {{ $name := command }}.
-func assign(pos parse.Pos, name string, value *parse.CommandNode) *parse.ActionNode {
-	pipe := pipeOf(pos, value)
-	pipe.Decl = []*parse.VariableNode{named(pos, name)}
+// assignNode returns the action {{ $name := command }}.
+func assignNode(pos parse.Pos, name string, value *parse.CommandNode) *parse.ActionNode {
+	pipe := pipeNode(pos, value)
+	pipe.Decl = []*parse.VariableNode{variableNode(pos, name)}
 	return &parse.ActionNode{NodeType: parse.NodeAction, Pos: pos, Pipe: pipe}
 }

@@ -8,10 +8,14 @@ import (
 	"text/template/parse"
 )
 
-// sites describes the use of values in a template, based on the surrounding text. It does not use
-// positions, because they change with each version of a chart.
+// sites computes the sites in a template. A site is a text that says what a value is used for, such as
+// "db||password:" for the key password of the object db. It is read from the YAML around the action, and contains no
+// position, because positions change with each version of a chart.
+//
+// Sites are part of the identities under which records store values. If a site changes, the component can lose
+// its password.
 type sites struct {
-	text, left string
+	text, leftDelimiter string
 	// start and end are the limits of the template in the text.
 	start, end int
 	// separators are the positions of the line breaks before "---".
@@ -29,15 +33,17 @@ type cursor struct{ line, column int }
 // parent is the nearest key above a line, and the name of the nearest item.
 type parent struct{ key, item string }
 
-const separator = "\n---"
+const documentSeparator = "\n---"
 
+// newSites prepares the sites of the template with the given root, which may be only a define in the source's text.
 func newSites(source Source, root *parse.ListNode) *sites {
-	s := &sites{text: source.Text, left: cmp.Or(source.Left, "{{"), start: int(root.Pos)}
+	s := &sites{text: source.Text, leftDelimiter: cmp.Or(source.Left, "{{"), start: int(root.Pos)}
 	s.end = min(endOf(root), len(s.text))
 	s.names = map[[2]int]string{}
 	s.parents = map[cursor]parent{}
+
 	for at := s.start; at < s.end; at++ {
-		found := strings.Index(s.text[at:s.end], separator)
+		found := strings.Index(s.text[at:s.end], documentSeparator)
 		if found < 0 {
 			break
 		}
@@ -50,8 +56,9 @@ func newSites(source Source, root *parse.ListNode) *sites {
 // endOf returns where the last text in a list of nodes ends.
 func endOf(list *parse.ListNode) int {
 	if list == nil {
-		return 0
+		return 0 // There is no else.
 	}
+
 	end := int(list.Pos)
 	for _, node := range list.Nodes {
 		end = max(end, int(node.Position()))
@@ -69,43 +76,50 @@ func endOf(list *parse.ListNode) int {
 	return end
 }
 
-// of returns the site of a pipeline: the variable that it sets, or its place in the text.
-func (s *sites) of(pipe *parse.PipeNode) string {
+// ofPipeline returns the site of a pipeline. For an assignment, that is the name of the object and the variables.
+func (s *sites) ofPipeline(pipe *parse.PipeNode) string {
 	if len(pipe.Decl) == 0 {
-		return s.at(pipe.Pos)
+		return s.ofPosition(pipe.Pos)
 	}
+
 	names := make([]string, len(pipe.Decl))
 	for i, variable := range pipe.Decl {
 		names[i] = variable.Ident[0]
 	}
-	return s.object(int(pipe.Pos)) + "|" + strings.Join(names, ",")
+	return s.objectName(int(pipe.Pos)) + "|" + strings.Join(names, ",")
 }
 
-// at returns the site of an action that prints: the name of its object, the name of its item, and
-// its key.
-func (s *sites) at(pos parse.Pos) string {
-	start := max(strings.LastIndex(s.text[:min(int(pos), len(s.text))], s.left), s.start)
-	line := s.lineOf(start)
+// ofPosition returns the site of the action at a position, as "object|item|key". item is the name of the enclosing
+// item, such as an environment variable. key stands left of the action, or else is the parent key on a line above.
+func (s *sites) ofPosition(pos parse.Pos) string {
+	// pos is inside the action, so go back to its delimiter.
+	start := max(strings.LastIndex(s.text[:min(int(pos), len(s.text))], s.leftDelimiter), s.start)
+	line := s.lineStart(start)
 	above := s.parentOf(s.cursorAt(line))
-	return s.object(start) + "|" + above.item + "|" + cmp.Or(keyOf(s.text[line:start]), above.key)
+	return s.objectName(start) + "|" + above.item + "|" + cmp.Or(keyOf(s.text[line:start]), above.key)
 }
 
-// lineOf returns the beginning of the line with a position.
-func (s *sites) lineOf(pos int) int { return max(strings.LastIndex(s.text[:pos], "\n")+1, s.start) }
+// lineStart returns the beginning of the line with a position, but no position before the template.
+func (s *sites) lineStart(pos int) int {
+	return max(strings.LastIndex(s.text[:pos], "\n")+1, s.start)
+}
 
+// cursorAt returns the cursor for the line that begins at an offset.
 func (s *sites) cursorAt(line int) cursor {
 	column, isItem := columnOf(s.text[line:])
 	if isItem {
+		// The line begins a new item of a list. The fields above it in the same column belong to the previous item.
 		column--
 	}
 	return cursor{line, column}
 }
 
-// parentOf reads the lines above a cursor, up to the top of their document.
+// parentOf returns the key and the item that enclose a cursor. It remembers the results of [sites.readAbove].
 func (s *sites) parentOf(c cursor) parent {
 	if c.line <= s.start || c.column <= 0 {
-		return parent{}
+		return parent{} // Nothing encloses the first line, or a key at the top level.
 	}
+
 	found, known := s.parents[c]
 	if !known {
 		found = s.readAbove(c)
@@ -114,20 +128,26 @@ func (s *sites) parentOf(c cursor) parent {
 	return found
 }
 
+// readAbove finds the parent of a cursor from the line above it, and continues upwards through [sites.parentOf].
 func (s *sites) readAbove(c cursor) parent {
-	line := s.lineOf(c.line - 1)
+	line := s.lineStart(c.line - 1)
 	above := s.text[line : c.line-1]
 	if strings.HasPrefix(above, "---") {
-		return parent{}
+		return parent{} // The YAML document begins here.
 	}
+
+	// Skip a line that is indented further, because it belongs to a sibling. Also skip comments, and lines with only
+	// actions.
 	column, _ := columnOf(above)
 	written := ""
 	if column <= c.column {
-		written = literal(above)
+		written = literalText(above)
 	}
 	if written == "" || strings.HasPrefix(written, "#") {
 		return s.parentOf(cursor{line, c.column})
 	}
+
+	// The line is a sibling or, if it is indented less, the parent. What it says overrides the lines further up.
 	found := s.parentOf(s.cursorAt(line))
 	if column < c.column {
 		found.key = written
@@ -138,18 +158,21 @@ func (s *sites) readAbove(c cursor) parent {
 	return found
 }
 
-// object returns the name of the object whose document contains a position, without the parts that
+// objectName returns the name of the object whose document contains a position, without the parts that
 // actions print.
-func (s *sites) object(pos int) string {
+func (s *sites) objectName(pos int) string {
 	pos = min(max(pos, s.start), s.end)
+
+	// The YAML document reaches from the last separator that ends before pos to the next one.
 	start := s.start
 	end := s.end
-	if before, _ := slices.BinarySearch(s.separators, pos-len(separator)+1); before > 0 {
+	if before, _ := slices.BinarySearch(s.separators, pos-len(documentSeparator)+1); before > 0 {
 		start = s.separators[before-1] + 1
 	}
 	if next, _ := slices.BinarySearch(s.separators, pos); next < len(s.separators) {
 		end = s.separators[next]
 	}
+
 	document := [2]int{start, end}
 	name, known := s.names[document]
 	if !known {
@@ -159,13 +182,13 @@ func (s *sites) object(pos int) string {
 	return name
 }
 
-// nameIn returns the first name in a document.
+// nameIn returns the value of the first key "name" in a YAML document, which is usually metadata.name.
 func nameIn(document string) string {
 	for line := range strings.Lines(document) {
 		if !strings.Contains(line, "name:") {
-			continue
+			continue // This saves the regular expressions for most lines.
 		}
-		if named := nameLine.FindStringSubmatch(literal(line)); named != nil {
+		if named := nameLine.FindStringSubmatch(literalText(line)); named != nil {
 			return strings.TrimSpace(named[1])
 		}
 	}
@@ -177,40 +200,43 @@ var (
 	// environment variable.
 	nameLine = regexp.MustCompile(`(?:^|^- |[{,] ?)name:([^,}]*)`)
 	itemLine = regexp.MustCompile(`^(?:- )?name: (.+)$`)
-	// action matches an action with standard delimiters. control matches those that print nothing.
-	action  = regexp.MustCompile(`\{\{.*?\}\}`)
-	control = regexp.MustCompile(`\{\{-?\s*(?:if|else|end|with|range|define|block|/\*|\$\w*\s*:?=).*?\}\}`)
-	// fields matches what an action prints, a field or variable, and its last name.
-	fields = regexp.MustCompile(`[.$](?:[A-Za-z]\w*\.)*([A-Za-z]\w*)`)
-	letter = regexp.MustCompile(`\w`)
-	quotes = strings.NewReplacer(`"`, "", `'`, "")
+	// anyAction matches an action with standard delimiters. controlAction matches those that print nothing.
+	anyAction     = regexp.MustCompile(`\{\{.*?\}\}`)
+	controlAction = regexp.MustCompile(`\{\{-?\s*(?:if|else|end|with|range|define|block|/\*|\$\w*\s*:?=).*?\}\}`)
+	// printedField matches what an action prints, a field or variable, and its last name.
+	printedField  = regexp.MustCompile(`[.$](?:[A-Za-z]\w*\.)*([A-Za-z]\w*)`)
+	wordCharacter = regexp.MustCompile(`\w`)
+	quoteRemover  = strings.NewReplacer(`"`, "", `'`, "")
 )
 
-// literal returns the text of a line without actions, quotes and indentation.
-func literal(line string) string {
-	line = action.ReplaceAllString(line, "")
-	return strings.Join(strings.Fields(quotes.Replace(line)), " ")
+// literalText returns the text of a line without actions, quotes and indentation.
+func literalText(line string) string {
+	line = anyAction.ReplaceAllString(line, "")
+	return strings.Join(strings.Fields(quoteRemover.Replace(line)), " ")
 }
 
-// keyOf returns the key to the left of a value. For a computed key, these are the names of its
-// fields.
-func keyOf(left string) string {
-	left = control.ReplaceAllString(left, "")
-	key := literal(left)
+// keyOf returns the YAML key in the text between the start of a line and a value, such as "password:". For a computed
+// key, as in "{{ $user.name }}: ", it returns the last name of each field or variable.
+func keyOf(beforeValue string) string {
+	beforeValue = controlAction.ReplaceAllString(beforeValue, "")
+	key := literalText(beforeValue)
 	if at := strings.LastIndexAny(key, "{,"); at >= 0 {
+		// In a map on one line, such as {user: a, password: …}, only the last key counts.
 		key = strings.TrimSpace(key[at+1:])
 	}
-	if letter.MatchString(key) {
+	if wordCharacter.MatchString(key) {
 		return key
 	}
-	for _, field := range fields.FindAllStringSubmatch(left, -1) {
+
+	// No word is left without the actions, so they print the key, if there is one.
+	for _, field := range printedField.FindAllStringSubmatch(beforeValue, -1) {
 		key = field[1] + " " + key
 	}
 	return key
 }
 
-// columnOf returns the column at which the content of a line begins, and whether it is an item of a
-// list.
+// columnOf returns the column at which the content of a line begins, and whether the line begins an item of a list.
+// The content of an item begins after its dash.
 func columnOf(line string) (column int, isItem bool) {
 	content := strings.TrimLeft(line, " ")
 	if strings.HasPrefix(content, "- ") {
@@ -219,24 +245,30 @@ func columnOf(line string) (column int, isItem bool) {
 	return len(line) - len(content), false
 }
 
-// word returns the variable or field at a position.
-func (s *sites) word(pos parse.Pos) string {
-	return fieldAt.FindString(s.text[min(int(pos), len(s.text)):])
+// variableAt returns the variable or field at a position.
+func (s *sites) variableAt(pos parse.Pos) string {
+	return leadingVariable.FindString(s.text[min(int(pos), len(s.text)):])
 }
 
-var fieldAt = regexp.MustCompile(`^[.$\w]+`)
+var leadingVariable = regexp.MustCompile(`^[.$\w]+`)
 
-// call returns the call at a position as its author wrote it, shortened.
-func (s *sites) call(pos parse.Pos) string {
-	const most = 100
+// callText returns the call at a position as its author wrote it, such as "randAlphaNum 10". It is cut off at the end
+// of the line, or after 100 bytes.
+func (s *sites) callText(pos parse.Pos) string {
+	const maxLength = 100
 	text := s.text[min(int(pos), len(s.text)):]
+
+	// depth counts the open parentheses within the call. quote is the character that has opened the current string.
 	depth := 0
 	quote := rune(0)
 	for at, char := range text {
 		endsCommand := char == ')' || (char == '|' && depth == 0)
 		endsAction := strings.HasPrefix(text[at:], "}}") || strings.HasPrefix(text[at:], " -}}")
+
+		// The order matters: nothing inside a string ends the call, and neither does a parenthesis that closes an
+		// argument.
 		switch {
-		case char == '\n' || at > most:
+		case char == '\n' || at > maxLength:
 			return strings.TrimSpace(text[:at]) + "…"
 		case quote != 0:
 			if char == quote {

@@ -18,6 +18,9 @@ func Calls(text, left string) map[Kind]bool {
 			return found
 		}
 		text = text[at+len(left):]
+
+		// Search up to the end of the action, or of the line if the action is not closed. With other delimiters, the
+		// right one is unknown here, so search all the remaining text.
 		end := strings.Index(text, "}}")
 		if end < 0 {
 			end = strings.Index(text, "\n")
@@ -25,6 +28,7 @@ func Calls(text, left string) map[Kind]bool {
 		if left != "{{" || end < 0 {
 			end = len(text)
 		}
+
 		for word := range words(text[:end]) {
 			if kind := kinds[word]; kind != Repeatable {
 				found[kind] = true
@@ -34,17 +38,19 @@ func Calls(text, left string) map[Kind]bool {
 	}
 }
 
-// words yields the words of an action that can be functions.
+// words yields the words of an action that can be functions. It skips fields and variables, such as .date and $now.
 func words(action string) func(yield func(string) bool) {
 	isWord := func(c byte) bool {
 		return c == '_' || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
 	}
+
 	return func(yield func(string) bool) {
 		for at := 0; at < len(action); at++ {
 			start := at
 			for at < len(action) && isWord(action[at]) {
 				at++
 			}
+
 			isFieldOrVariable := start > 0 && strings.ContainsRune(".$", rune(action[start-1]))
 			if start == at || isFieldOrVariable {
 				continue
@@ -59,13 +65,15 @@ func words(action string) func(yield func(string) bool) {
 // RewriteText rewrites a file or a text with templates, for a template engine that parses it again.
 // It does not change a text that cannot be parsed, so that the engine reports the error.
 func (s Source) RewriteText() string {
-	const name = variable // no chart defines a template with this name
+	const name = helpersVariable // no chart defines a template with this name
 	tree := parse.New(name)
+	// Only the engine knows its functions.
 	tree.Mode = parse.SkipFuncCheck
 	trees := map[string]*parse.Tree{}
 	if _, err := tree.Parse(s.Text, "", "", trees); err != nil {
 		return s.Text
 	}
+
 	changed := false
 	for defined, tree := range trees {
 		if s.Rewrite(tree, defined == name) {
@@ -75,6 +83,8 @@ func (s Source) RewriteText() string {
 	if !changed {
 		return s.Text
 	}
+
+	// The parser has separated the definitions from the main text, so each needs its define again.
 	var out strings.Builder
 	for _, defined := range slices.Sorted(maps.Keys(trees)) {
 		root := trees[defined].Root
@@ -88,21 +98,22 @@ func (s Source) RewriteText() string {
 	return out.String()
 }
 
-// protectBraces turns braces at the end of a text into a value. Before an action, the parser would
-// interpret them as its delimiter.
+// protectBraces replaces the braces at the end of each text with an action that prints them. Printing a tree drops
+// the space in "{ {{- .a }}", and the parser would then misread "{{{".
 func protectBraces(list *parse.ListNode) {
 	if list == nil {
-		return
+		return // There is no else.
 	}
+
 	nodes := make([]parse.Node, 0, len(list.Nodes))
 	for _, node := range list.Nodes {
 		nodes = append(nodes, node)
 		switch n := node.(type) {
 		case *parse.TextNode:
-			whole := strings.TrimRight(string(n.Text), "{")
-			if braces := string(n.Text[len(whole):]); braces != "" {
-				n.Text = []byte(whole)
-				printBraces := pipeOf(n.Pos, command(n.Pos, text(n.Pos, braces)))
+			withoutBraces := strings.TrimRight(string(n.Text), "{")
+			if braces := string(n.Text[len(withoutBraces):]); braces != "" {
+				n.Text = []byte(withoutBraces)
+				printBraces := pipeNode(n.Pos, commandNode(n.Pos, stringNode(n.Pos, braces)))
 				nodes = append(nodes, &parse.ActionNode{NodeType: parse.NodeAction, Pos: n.Pos, Pipe: printBraces})
 			}
 		case *parse.IfNode:

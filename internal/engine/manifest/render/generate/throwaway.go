@@ -24,13 +24,18 @@ var (
 	sharedPrivateKey     = sharedKey(4096)
 )
 
+// sharedKey returns a function that generates an RSA key at its first call, and always returns that key as PEM.
 func sharedKey(bits int) func() (string, error) {
 	return sync.OnceValues(func() (string, error) {
 		key, err := rsa.GenerateKey(rand.Reader, bits)
 		if err != nil {
 			return "", err
 		}
-		return string(pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)})), nil
+
+		return string(pem.EncodeToMemory(&pem.Block{
+			Type:  "RSA PRIVATE KEY",
+			Bytes: x509.MarshalPKCS1PrivateKey(key),
+		})), nil
 	})
 }
 
@@ -38,11 +43,12 @@ func sharedKey(bits int) func() (string, error) {
 // plan would take it for a constant, and Terraform would refuse the other minute of its second plan.
 func (s *Session) Avoid(values component.Generated) { s.avoided = values }
 
-// generateAnother generates a value until it is not the avoided one. It gives up for a call with only one result.
-func (s *Session) generateAnother(c call, arguments []reflect.Value) (results []reflect.Value) {
+// generateUnlikeAvoided generates a value until it differs from the one that [Session.Avoid] has for the call. It
+// gives up after some attempts, because a call such as randInt 1 2 has only one possible result.
+func (s *Session) generateUnlikeAvoided(c call, arguments []reflect.Value) (results []reflect.Value) {
 	const attempts = 40
 	for range attempts {
-		results = s.generate(c.function, arguments)
+		results = s.callOriginal(c.function, arguments)
 		text, err := json.Marshal(results[0].Interface())
 		if err != nil || !bytes.Equal(text, s.avoided[c.identity].Value) {
 			break
@@ -51,8 +57,9 @@ func (s *Session) generateAnother(c call, arguments []reflect.Value) (results []
 	return results
 }
 
-// generate calls the original function, or its equivalent with a shared key.
-func (s *Session) generate(function string, arguments []reflect.Value) []reflect.Value {
+// callOriginal calls the original function. After [Session.ShareKeys], it uses a shared RSA key instead of generating
+// one, unless creating the shared key has failed.
+func (s *Session) callOriginal(function string, arguments []reflect.Value) []reflect.Value {
 	// Each function for certificates has a variant that takes the key as its last argument.
 	withKey := reflect.ValueOf(s.functions[function+"WithKey"])
 	switch {
@@ -61,7 +68,8 @@ func (s *Session) generate(function string, arguments []reflect.Value) []reflect
 			return withKey.Call(append(arguments, reflect.ValueOf(key)))
 		}
 	case withKey.IsValid():
-		// A comparison follows each new value. Another core can generate its key meanwhile.
+		// This certificate gets its own key. But a rendering for comparison follows each new value, and needs
+		// the shared key. Another core can generate that meanwhile.
 		go func() { _, _ = sharedCertificateKey() }()
 	case s.sharesKeys && function == "genPrivateKey" && arguments[0].String() == "rsa":
 		if key, err := sharedPrivateKey(); err == nil {

@@ -26,17 +26,20 @@ var Build = sync.OnceValues(func() ([]byte, error) {
 		return nil, err
 	}
 	defer file.Close()
+
 	digest := sha256.New()
 	if _, err := io.CopyN(digest, file, headSize); err != nil {
 		return nil, err
 	}
-	// A packager can leave out the build ID.
+
+	// A packager can leave out the build ID, so also hash the versions of the modules and the build settings.
 	info, _ := debug.ReadBuildInfo()
 	digest.Write(fmt.Append(nil, info))
 	return digest.Sum(nil), nil
 })
 
-// runningFile returns the path of the running program. The file at its original path may have been replaced.
+// runningFile returns a path that opens the running program. On Linux, that works even if an upgrade has replaced the
+// file at the original path.
 func runningFile(program string) string {
 	if linux.IsAvailable() {
 		return "/proc/self/exe"

@@ -17,7 +17,8 @@ type Call struct {
 	// Function is the name of the field in [Input].
 	Function  string `json:"function"`
 	Arguments []byte `json:"arguments"`
-	// Answer is a digest of the results. It is nil if there is none, so that the call never repeats.
+	// Answer is a digest of the results. It is nil if the call could not be encoded, and then matches no later
+	// answer.
 	Answer []byte `json:"answer"`
 }
 
@@ -32,12 +33,13 @@ type Journal struct {
 func (j *Journal) Watch(in Input) Input {
 	fields := reflect.ValueOf(&in).Elem()
 	for _, field := range reflect.VisibleFields(fields.Type()) {
-		place := fields.FieldByIndex(field.Index)
-		if !field.IsExported() || field.Type.Kind() != reflect.Func || place.IsNil() {
+		fieldValue := fields.FieldByIndex(field.Index)
+		if !field.IsExported() || field.Type.Kind() != reflect.Func || fieldValue.IsNil() {
 			continue
 		}
-		function := reflect.ValueOf(place.Interface())
-		place.Set(reflect.MakeFunc(field.Type, func(arguments []reflect.Value) []reflect.Value {
+
+		function := reflect.ValueOf(fieldValue.Interface())
+		fieldValue.Set(reflect.MakeFunc(field.Type, func(arguments []reflect.Value) []reflect.Value {
 			results := function.Call(arguments)
 			j.add(field.Name, arguments, results)
 			return results
@@ -46,13 +48,16 @@ func (j *Journal) Watch(in Input) Input {
 	return in
 }
 
+// add logs a call with the digest of its results, unless the journal has an equal entry.
 func (j *Journal) add(function string, arguments, results []reflect.Value) {
 	call := Call{Function: function}
 	question := &encoder{sorted: true}
+	// If the arguments or results cannot be encoded, Answer stays nil, so that [Input.AnswersAlike] returns false.
 	if err := question.encode(arguments...); err == nil {
 		call.Arguments = question.text
 		call.Answer, _ = digestOf(results...)
 	}
+
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	if !slices.ContainsFunc(j.calls, func(known Call) bool { return reflect.DeepEqual(known, call) }) {
@@ -78,11 +83,13 @@ func (in Input) AnswersAlike(ctx context.Context, calls []Call) bool {
 	return errors.Join(errs...) == nil
 }
 
+// repeat makes a call again, and returns an error unless it gets the logged answer.
 func (in Input) repeat(ctx context.Context, call Call) error {
 	function := reflect.ValueOf(in).FieldByName(call.Function)
 	if function.Kind() != reflect.Func || function.IsNil() {
-		return errOtherAnswer
+		return errOtherAnswer // This input lacks the function that has answered before.
 	}
+
 	results, err := callWith(ctx, function, &decoder{text: call.Arguments})
 	if err != nil {
 		return err

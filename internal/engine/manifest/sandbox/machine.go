@@ -16,7 +16,7 @@ type machine struct {
 // thisMachine returns the cores and the memory of the machine or, if they are lower, the limits of the
 // container. Go itself reads the limit for cores.
 func thisMachine() machine {
-	memory, _ := memlimit.FromSystem()
+	memory, _ := memlimit.FromSystem() // After an error, it is 0.
 	if limit, err := memlimit.FromCgroup(); err == nil && (limit < memory || memory == 0) {
 		memory = limit
 	}
@@ -27,8 +27,8 @@ func thisMachine() machine {
 // Terraform do with the objects.
 const memoryPerProcess = 512 << 20
 
-// within returns the limits with no more processes than fit a machine, but with at least one.
-func (l Limits) within(m machine) Limits {
+// fitTo returns the limits with no more processes than fit a machine, but with at least one.
+func (l Limits) fitTo(m machine) Limits {
 	if m.memory > 0 {
 		l.Processes = int(max(1, min(uint64(l.Processes), m.memory/memoryPerProcess)))
 	}

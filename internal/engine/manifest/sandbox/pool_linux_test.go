@@ -34,7 +34,7 @@ func TestIdleProcessesReturnTheirGarbage(t *testing.T) {
 	renderAll(t, pool, 1, in)
 	eventually(t, func() error {
 		if now := own(); now > during-garbage/2 {
-			return fmt.Errorf("the process has %s, and had %s during the rendering", size(int64(now)), size(int64(during)))
+			return fmt.Errorf("the process has %s, and had %s during the rendering", formatSize(int64(now)), formatSize(int64(during)))
 		}
 		return nil
 	})

@@ -24,7 +24,7 @@ func TestProcessesFitTheMachine(t *testing.T) {
 		"the smallest container gets one":          {machine{cores: 1, memory: 128 << 20}, 1, 1},
 		"unknown memory is no limit":               {machine{cores: 3}, 4, 3},
 	} {
-		if got := defaults.within(test.machine); got.Processes != test.processes || got.Cores != test.cores {
+		if got := defaultLimits.fitTo(test.machine); got.Processes != test.processes || got.Cores != test.cores {
 			t.Errorf("%s: %d processes on %d cores, want %d on %d", name, got.Processes, got.Cores, test.processes, test.cores)
 		}
 	}
@@ -32,7 +32,7 @@ func TestProcessesFitTheMachine(t *testing.T) {
 
 // sized returns a pool with other numbers of processes and cores.
 func sized(t *testing.T, processes, cores int) *Pool {
-	limits := defaults
+	limits := defaultLimits
 	limits.Processes, limits.Cores, limits.Idle = processes, cores, time.Hour
 	return testPool(t, limits)
 }
@@ -126,14 +126,14 @@ func TestCancelInTheQueue(t *testing.T) {
 
 func TestIdleProcessesEnd(t *testing.T) {
 	t.Parallel()
-	limits := defaults
+	limits := defaultLimits
 	limits.Idle = time.Millisecond
 	pool := testPool(t, limits)
-	worker, err := start(limits)
+	worker, err := startProcess(limits)
 	if err != nil {
 		t.Fatal(err)
 	}
-	pool.put(worker)
+	pool.putBack(worker)
 	eventually(t, func() error {
 		if worker.alive() || idleIn(pool) > 0 {
 			return fmt.Errorf("the process still runs after %s", limits.Idle)
@@ -148,11 +148,11 @@ func TestAReleaseReturnsToItsProcess(t *testing.T) {
 	in := asking(t, func() {})
 	renderAll(t, pool, 1, in)
 	own := pool.idle[0].process
-	later, err := start(pool.limits)
+	later, err := startProcess(pool.limits)
 	if err != nil {
 		t.Fatal(err)
 	}
-	pool.put(later)
+	pool.putBack(later)
 	renderAll(t, pool, 1, in)
 	if pool.idle[1].process != own {
 		t.Error("another process has rendered the release")

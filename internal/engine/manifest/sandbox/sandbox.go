@@ -60,9 +60,12 @@ type PostBuild struct {
 }
 
 // apply implements [spec.Input.Post].
-func (p *PostBuild) apply(ctx context.Context, manifests []object.Manifest, variant spec.Variant) ([]object.Manifest, error) {
+func (p *PostBuild) apply(
+	ctx context.Context, manifests []object.Manifest, variant spec.Variant,
+) ([]object.Manifest, error) {
 	changes := p.Spec
 	if variant == spec.WithoutSecrets {
+		// This pass renders with placeholders instead of the secret inputs, so the variables need them, too.
 		changes.Variables = p.Hidden
 	}
 	return postbuild.Apply(ctx, manifests, changes, p.Options)
@@ -84,8 +87,15 @@ type Limits struct {
 	Idle time.Duration
 }
 
-// defaults are far above the needs of the largest public charts.
-var defaults = Limits{Memory: 2 << 30, Time: 5 * time.Minute, Output: 64 << 20, Processes: 4, Cores: 4, Idle: 30 * time.Second}
+// defaultLimits are far above the needs of the largest public charts.
+var defaultLimits = Limits{
+	Memory:    2 << 30,
+	Time:      5 * time.Minute,
+	Output:    64 << 20,
+	Processes: 4,
+	Cores:     4,
+	Idle:      30 * time.Second,
+}
 
 // LimitError means that a rendering has exceeded a limit.
 type LimitError struct {
@@ -100,13 +110,13 @@ func (e *LimitError) Error() string {
 		"Check its templates for endless loops, and its YAML files for aliases that multiply each other", e.Source, e.What)
 }
 
-var shared = sync.OnceValue(func() *Pool { return NewPool(defaults.within(thisMachine())) })
+var sharedPool = sync.OnceValue(func() *Pool { return NewPool(defaultLimits.fitTo(thisMachine())) })
 
 // Warm starts a process, once, so that it is ready when the first source is rendered.
-var Warm = sync.OnceFunc(func() { shared().warm() })
+var Warm = sync.OnceFunc(func() { sharedPool().warm() })
 
 // Render calls [sensitive.Renderer.Render] in a separate process.
-func Render(ctx context.Context, in Input) (*spec.Output, error) { return shared().Render(ctx, in) }
+func Render(ctx context.Context, in Input) (*spec.Output, error) { return sharedPool().Render(ctx, in) }
 
 // Renderings returns how often [Render] was called.
-func Renderings() int64 { return shared().renderings.Load() }
+func Renderings() int64 { return sharedPool().renderings.Load() }

@@ -217,7 +217,7 @@ func endless(t testing.TB) Input {
 
 // TestCancel: an interrupt ends a rendering at once, and the next one works.
 func TestCancel(t *testing.T) {
-	pool := testPool(t, defaults)
+	pool := testPool(t, defaultLimits)
 	good := input(t, map[string]string{"a.yaml": configMap("a")})
 	if _, err := pool.Render(t.Context(), good); err != nil {
 		t.Fatal(err)
@@ -240,19 +240,19 @@ func TestCancel(t *testing.T) {
 // also while it is rendering.
 func TestOrphan(t *testing.T) {
 	for name, in := range map[string]Input{"idle": input(t, map[string]string{"a.yaml": configMap("a")}), "rendering": endless(t)} {
-		worker, err := start(defaults)
+		worker, err := startProcess(defaultLimits)
 		if err != nil {
 			t.Fatal(err)
 		}
 		encoder := &encoder{}
-		if err := errors.Join(encoder.encode(reflect.ValueOf(in)), write(worker.input, aRendering, encoder.text), worker.input.Close()); err != nil {
+		if err := errors.Join(encoder.encode(reflect.ValueOf(in)), writeMessage(worker.input, renderMessage, encoder.text), worker.input.Close()); err != nil {
 			t.Fatal(err)
 		}
 		select {
 		case <-worker.ended:
 		case <-time.After(20 * time.Second):
 			t.Errorf("%s: the process is still there", name)
-			worker.end()
+			worker.killAndWait()
 		}
 	}
 }
@@ -291,7 +291,7 @@ func TestLimits(t *testing.T) {
 				t.Skip("it takes some seconds of computing: set COMPONENT_TEST_LONG")
 			}
 			t.Parallel()
-			limits := defaults
+			limits := defaultLimits
 			limits.Memory, limits.Output, limits.Processes = 256<<20, 16<<20, 1
 			if test.timeLimit > 0 {
 				limits.Time = test.timeLimit
@@ -300,7 +300,7 @@ func TestLimits(t *testing.T) {
 			if _, err := pool.Render(t.Context(), test.in); err == nil || !strings.Contains(err.Error(), test.want) {
 				t.Errorf("the error is %v", err)
 			}
-			pool.limits.Time = defaults.Time // A busy machine can need longer to start a process.
+			pool.limits.Time = defaultLimits.Time // A busy machine can need longer to start a process.
 			if _, err := pool.Render(t.Context(), input(t, map[string]string{"a.yaml": configMap("a")})); err != nil {
 				t.Errorf("the next rendering: %v", err)
 			}
@@ -328,7 +328,7 @@ func BenchmarkRender(b *testing.B) {
 	})
 	b.Run("in a new process", func(b *testing.B) {
 		for b.Loop() {
-			pool := NewPool(defaults)
+			pool := NewPool(defaultLimits)
 			if _, err := pool.Render(b.Context(), in); err != nil {
 				b.Fatal(err)
 			}

@@ -26,32 +26,44 @@ import (
 func init() {
 	memory, err := strconv.ParseInt(os.Getenv(memoryVariable), 10, 64)
 	if err != nil {
-		return
+		return // The variable is not set, so this is the provider itself.
 	}
+
+	// Keep the real output for the messages, because confine replaces os.Stdout.
 	output := os.Stdout
 	confine(memory)
-	// The main goroutine is bound to its thread while packages are initialised.
+
+	// The main goroutine is bound to its thread while packages are initialised, so another one does the work. This
+	// one blocks, so that main never runs.
 	go serve(os.Stdin, output, uint64(memory))
 	select {}
 }
 
-// confine removes the access that a rendering does not need.
+// confine removes the access that a rendering does not need. memory is the limit of the process in bytes.
 func confine(memory int64) {
 	os.Clearenv()
 	time.Local = time.UTC
+
+	// What a library prints must not get between the messages to the provider.
 	log.SetOutput(io.Discard)
 	if nowhere, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0); err == nil {
 		os.Stdout = nowhere
 		os.Stderr = nowhere
 	}
-	http.DefaultTransport = refusing{}
-	http.DefaultClient.Transport = refusing{}
+
+	// On other systems than Linux, only these settings keep libraries from the network.
+	http.DefaultTransport = offlineTransport{}
+	http.DefaultClient.Transport = offlineTransport{}
 	net.DefaultResolver = &net.Resolver{
 		PreferGo: true,
 		Dial:     func(context.Context, string, string) (net.Conn, error) { return nil, errOffline },
 	}
+
+	// Collect garbage less often than usual, but more eagerly just below the limit at which watchMemory ends the
+	// process.
 	debug.SetGCPercent(200)
 	debug.SetMemoryLimit(memory / 8 * 7)
+
 	if linux.IsAvailable() {
 		refuseSystemCalls()
 	}
@@ -59,25 +71,25 @@ func confine(memory int64) {
 
 var errOffline = errors.New("sources cannot use the network while they are rendered")
 
-// refusing is an HTTP transport that sends nothing.
-type refusing struct{}
+// offlineTransport is an HTTP transport that sends nothing.
+type offlineTransport struct{}
 
-func (refusing) RoundTrip(*http.Request) (*http.Response, error) { return nil, errOffline }
+func (offlineTransport) RoundTrip(*http.Request) (*http.Response, error) { return nil, errOffline }
 
-// memoryPace is how often [watchMemory] looks.
-const memoryPace = 10 * time.Millisecond
+// memoryCheckInterval is how often [watchMemory] looks.
+const memoryCheckInterval = 10 * time.Millisecond
 
 // watchMemory ends the process when it uses too much memory, while the returned ticker runs. The
 // limits of operating systems differ, and include memory that Go has only reserved.
-func watchMemory(most uint64) *time.Ticker {
-	watch := time.NewTicker(memoryPace)
+func watchMemory(limit uint64) *time.Ticker {
+	watch := time.NewTicker(memoryCheckInterval)
 	go func() {
 		used := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 		for range watch.C {
 			metrics.Read(used)
 			total := used[0].Value.Uint64()
 			released := used[1].Value.Uint64()
-			if total-released > most {
+			if total-released > limit {
 				os.Exit(exitMemory)
 			}
 		}
@@ -85,9 +97,9 @@ func watchMemory(most uint64) *time.Ticker {
 	return watch
 }
 
-// restTime is how long a process is idle before it returns its garbage to the system. Go would keep that for
+// freeMemoryAfter is how long a process is idle before it returns its garbage to the system. Go would keep that for
 // minutes, but during a rollout, the provider needs the memory.
-const restTime = time.Second
+const freeMemoryAfter = time.Second
 
 // server renders for the process that has started this one.
 type server struct {
@@ -97,33 +109,42 @@ type server struct {
 	calling  sync.Mutex
 	decoder  decoder
 	renderer sensitive.Renderer
-	// keepBelow is the size of the heap from which the renderer is replaced by an empty one.
-	keepBelow uint64
-	// memory runs during a rendering.
-	memory *time.Ticker
+	// maxKeptHeap is the size of the heap from which the renderer's caches are dropped after a rendering.
+	maxKeptHeap uint64
+	// memoryChecks is the ticker of [watchMemory]. It only runs during a rendering.
+	memoryChecks *time.Ticker
 }
 
 // serve handles messages. It ends the process when its input ends, even during a rendering, because
 // nobody waits for the result any more.
 func serve(input io.Reader, output io.Writer, memory uint64) {
-	s := &server{output: output, answers: make(chan []byte), memory: watchMemory(memory), keepBelow: memory / 16}
-	s.memory.Stop()
+	s := &server{
+		output:       output,
+		answers:      make(chan []byte),
+		memoryChecks: watchMemory(memory),
+		maxKeptHeap:  memory / 16,
+	}
+	s.memoryChecks.Stop()
+
+	// Render in another goroutine, so that this one can receive the answers to calls, and notice the end of the
+	// input.
 	work := make(chan []byte)
 	go func() {
-		rest := time.AfterFunc(restTime, debug.FreeOSMemory)
+		freeMemory := time.AfterFunc(freeMemoryAfter, debug.FreeOSMemory)
 		for text := range work {
-			rest.Stop()
+			freeMemory.Stop()
 			s.render(text)
-			rest.Reset(restTime)
+			freeMemory.Reset(freeMemoryAfter)
 		}
 	}()
+
 	buffered := bufio.NewReaderSize(input, 64<<10)
 	for {
-		kind, text, err := read(buffered, 1<<40)
+		kind, text, err := readMessage(buffered, 1<<40) // The provider is trusted, so the size has no real limit.
 		switch {
 		case err != nil:
 			os.Exit(0)
-		case kind == aCall:
+		case kind == callMessage:
 			s.answers <- text
 		default:
 			work <- text
@@ -133,54 +154,67 @@ func serve(input io.Reader, output io.Writer, memory uint64) {
 
 // render renders one source and sends the result.
 func (s *server) render(text []byte) {
-	s.memory.Reset(memoryPace)
-	defer s.memory.Stop()
-	s.decoder = decoder{text: text, known: s.decoder.known, call: s.call}
+	s.memoryChecks.Reset(memoryCheckInterval)
+	defer s.memoryChecks.Stop()
+
+	// Keep the files of the last rendering, because the provider does not send the same ones again.
+	s.decoder = decoder{text: text, lastFiles: s.decoder.lastFiles, call: s.call}
 	var in Input
 	if err := s.decoder.decode(reflect.ValueOf(&in).Elem()); err != nil {
 		os.Exit(1)
 	}
 	if in.PostBuild != nil {
+		// Patches and variables are applied in this process, too.
 		in.Post = in.PostBuild.apply
 	}
+
 	out, err := s.renderer.Render(context.Background(), in.Input) //nolint:forbidigo // the process is killed when the caller's context ends
+
 	result := &encoder{}
-	if failed := result.encode(reflect.ValueOf(&out).Elem(), reflect.ValueOf(&err).Elem()); failed != nil {
+	if encodeErr := result.encode(reflect.ValueOf(&out).Elem(), reflect.ValueOf(&err).Elem()); encodeErr != nil {
+		// The output contains a value of a type that cannot be sent. Send that error instead.
 		out = nil
-		err = failed
+		err = encodeErr
 		result = &encoder{}
 		_ = result.encode(reflect.ValueOf(&out).Elem(), reflect.ValueOf(&err).Elem())
 	}
-	s.send(aRendering, result.text)
-	// What the renderer keeps must not bring the next source to the limit.
+	s.send(renderMessage, result.text)
+
+	// The charts and outputs that the renderer caches must not bring the next source to the memory limit.
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
-	if live[0].Value.Uint64() >= s.keepBelow {
+	if live[0].Value.Uint64() >= s.maxKeptHeap {
 		s.renderer = sensitive.Renderer{}
 	}
 }
 
+// send writes a message to the provider. If that fails, the provider is gone, and this process ends.
 func (s *server) send(kind byte, text []byte) {
-	if err := write(s.output, kind, text); err != nil {
+	if err := writeMessage(s.output, kind, text); err != nil {
 		os.Exit(0)
 	}
 }
 
-// call calls a function of the other process.
+// call stands in for a function of the input, such as a lookup. It lets the provider call the function with the given
+// number, and waits for the results. function is its signature.
 func (s *server) call(number uint64, function reflect.Type, arguments []reflect.Value) []reflect.Value {
 	s.calling.Lock()
 	defer s.calling.Unlock()
+
 	call := &encoder{}
-	call.number(number)
+	call.writeNumber(number)
 	results := make([]reflect.Value, function.NumOut())
 	for i := range results {
 		results[i] = reflect.New(function.Out(i)).Elem()
 	}
+
 	err := call.encode(arguments...)
 	if err == nil {
-		s.send(aCall, call.text)
+		s.send(callMessage, call.text)
 		err = (&decoder{text: <-s.answers}).decode(results...)
 	}
+
+	// If the call could not be encoded or decoded, report that as the function's own error, if it returns one.
 	last := len(results) - 1
 	returnsError := last >= 0 && function.Out(last) == errorType
 	if err != nil && returnsError {

@@ -16,28 +16,34 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 )
 
-// dynamic are the possible types of a value of type any. Their indexes are sent.
-var dynamic = []reflect.Type{
+// dynamicTypes are the possible types of a value of type any. Their indexes are sent.
+var dynamicTypes = []reflect.Type{
 	nil, // no value
-	reflect.TypeFor[bool](), reflect.TypeFor[string](), reflect.TypeFor[int64](), reflect.TypeFor[float64](), reflect.TypeFor[json.Number](),
+	reflect.TypeFor[bool](), reflect.TypeFor[string](),
+	reflect.TypeFor[int64](), reflect.TypeFor[float64](), reflect.TypeFor[json.Number](),
 	reflect.TypeFor[map[string]any](), reflect.TypeFor[[]any](),
-	reflect.TypeFor[int](), reflect.TypeFor[[]string](), reflect.TypeFor[map[string]string](), reflect.TypeFor[[]map[string]any](),
+	reflect.TypeFor[int](), reflect.TypeFor[[]string](),
+	reflect.TypeFor[map[string]string](), reflect.TypeFor[[]map[string]any](),
 }
 
-// mapTag is the index of map[string]any in [dynamic].
+// mapTag is the index of map[string]any in [dynamicTypes].
 const mapTag = 6
 
-// typedErrors are the errors that callers look for by type, and knownErrors are those that they
+// typedErrors are the errors that callers look for by type, and sentinelErrors are those that they
 // compare with. For all others, only the text and the wrapped errors are kept.
 var (
-	typedErrors = []reflect.Type{reflect.TypeFor[*object.Error](), reflect.TypeFor[*postbuild.SpecError](), reflect.TypeFor[*lookup.AbsentError]()}
-	knownErrors = []error{context.Canceled, context.DeadlineExceeded, fs.ErrNotExist}
+	typedErrors = []reflect.Type{
+		reflect.TypeFor[*object.Error](),
+		reflect.TypeFor[*postbuild.SpecError](),
+		reflect.TypeFor[*lookup.AbsentError](),
+	}
+	sentinelErrors = []error{context.Canceled, context.DeadlineExceeded, fs.ErrNotExist}
 )
 
 // The forms of an error.
 const (
 	noError = iota
-	knownError
+	sentinelError
 	typedError
 	joinedErrors
 	otherError
@@ -62,88 +68,92 @@ const maxDepth = 10_000
 type encoder struct {
 	text      []byte
 	functions []reflect.Value
-	// known are the files that the other side has.
-	known fs.FS
+	// lastFiles are the files that the other process has received last. They are not sent again.
+	lastFiles fs.FS
 	// sorted gives equal values equal texts, by writing maps in the order of their keys.
 	sorted bool
 	// hashesFiles writes the digests of files instead of their contents, for a text that is only hashed.
 	hashesFiles bool
 }
 
-func (e *encoder) number(n uint64) { e.text = binary.AppendUvarint(e.text, n) }
+func (e *encoder) writeNumber(n uint64) { e.text = binary.AppendUvarint(e.text, n) }
 
-func (e *encoder) bytes(text []byte) {
-	e.number(uint64(len(text)))
+func (e *encoder) writeBytes(text []byte) {
+	e.writeNumber(uint64(len(text)))
 	e.text = append(e.text, text...)
 }
 
-// length writes the length of a list or a map, which may be nil.
-func (e *encoder) length(v reflect.Value) {
+// writeLength writes 0 for a nil list or map, and otherwise its length plus 1.
+func (e *encoder) writeLength(v reflect.Value) {
 	if v.IsNil() {
-		e.number(0)
+		e.writeNumber(0)
 		return
 	}
-	e.number(uint64(v.Len()) + 1)
+	e.writeNumber(uint64(v.Len()) + 1)
 }
 
-func (e *encoder) value(v reflect.Value) error {
+// writeValue writes a value without its type, which the decoder knows from the variable that it fills.
+func (e *encoder) writeValue(v reflect.Value) error {
 	switch v.Kind() {
 	case reflect.Bool:
-		e.number(map[bool]uint64{true: 1}[v.Bool()])
+		e.writeNumber(map[bool]uint64{true: 1}[v.Bool()]) // 1 for true, and 0 for false
 	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
 		e.text = binary.AppendVarint(e.text, v.Int())
 	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64:
-		e.number(v.Uint())
+		e.writeNumber(v.Uint())
 	case reflect.Float32, reflect.Float64:
 		e.text = binary.BigEndian.AppendUint64(e.text, math.Float64bits(v.Float()))
 	case reflect.String:
-		e.number(uint64(v.Len()))
+		e.writeNumber(uint64(v.Len()))
 		e.text = append(e.text, v.String()...)
 	case reflect.Func:
-		e.function(v)
+		e.writeFunction(v)
 	case reflect.Interface:
-		return e.interfaceValue(v)
+		return e.writeInterface(v)
 	default:
-		return e.compound(v)
+		return e.writeCompound(v)
 	}
 	return nil
 }
 
-func (e *encoder) compound(v reflect.Value) error {
+// writeCompound writes a slice, a map, a pointer, or the exported fields of a struct.
+func (e *encoder) writeCompound(v reflect.Value) error {
 	switch v.Kind() {
 	case reflect.Slice:
-		e.length(v)
+		e.writeLength(v)
 		if v.Type().Elem().Kind() == reflect.Uint8 {
+			// Bytes, such as the content of a file, are copied at once.
 			e.text = append(e.text, v.Bytes()...)
 			return nil
 		}
 		for i := range v.Len() {
-			if err := e.value(v.Index(i)); err != nil {
+			if err := e.writeValue(v.Index(i)); err != nil {
 				return err
 			}
 		}
 	case reflect.Map:
-		e.length(v)
+		e.writeLength(v)
 		keys := v.MapKeys()
 		if e.sorted {
 			slices.SortFunc(keys, compareKeys)
 		}
 		for _, key := range keys {
-			if err := errors.Join(e.value(key), e.value(v.MapIndex(key))); err != nil {
+			if err := errors.Join(e.writeValue(key), e.writeValue(v.MapIndex(key))); err != nil {
 				return err
 			}
 		}
 	case reflect.Pointer:
+		// 0 stands for nil, and 1 announces the value.
 		if v.IsNil() {
-			e.number(0)
+			e.writeNumber(0)
 			return nil
 		}
-		e.number(1)
-		return e.value(v.Elem())
+		e.writeNumber(1)
+		return e.writeValue(v.Elem())
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if v.Type().Field(i).IsExported() {
-				if err := e.value(v.Field(i)); err != nil {
+				if err := e.writeValue(v.Field(i)); err != nil {
 					return err
 				}
 			}
@@ -154,103 +164,115 @@ func (e *encoder) compound(v reflect.Value) error {
 	return nil
 }
 
-func (e *encoder) function(v reflect.Value) {
+// writeFunction keeps a function in this process, and writes the number by which the other one calls it. 0 is nil.
+func (e *encoder) writeFunction(v reflect.Value) {
 	if v.IsNil() {
-		e.number(0)
+		e.writeNumber(0)
 		return
 	}
 	e.functions = append(e.functions, v)
-	e.number(uint64(len(e.functions)))
+	e.writeNumber(uint64(len(e.functions)))
 }
 
-func (e *encoder) interfaceValue(v reflect.Value) error {
+// writeInterface writes a value whose static type is an interface.
+func (e *encoder) writeInterface(v reflect.Value) error {
 	switch v.Type() {
 	case contextType:
-		return nil // each side has its own
+		return nil // Each process uses its own context.
 	case filesType:
 		files, _ := reflect.TypeAssert[fs.FS](v)
-		return e.files(files)
+		return e.writeFiles(files)
 	case errorType:
 		err, _ := reflect.TypeAssert[error](v)
-		return e.err(err)
+		return e.writeError(err)
 	}
-	return e.any(v.Interface())
+	return e.writeAny(v.Interface())
 }
 
-// any writes a value with its type. Most are those of Kubernetes objects.
-func (e *encoder) any(value any) error {
+// writeAny writes a value of type any, after the index of its type in [dynamicTypes].
+func (e *encoder) writeAny(value any) error {
 	switch v := value.(type) {
 	case nil:
-		e.number(0)
+		e.writeNumber(0)
 		return nil
 	case map[string]any:
+		// Kubernetes objects consist mostly of such maps, so they skip the reflection. The bytes are the same as
+		// below, but only that path can sort the keys.
 		if e.sorted {
 			break
 		}
-		e.number(mapTag)
-		e.length(reflect.ValueOf(v))
+		e.writeNumber(mapTag)
+		e.writeLength(reflect.ValueOf(v))
 		if v == nil {
 			return nil
 		}
 		for key, item := range v {
-			e.number(uint64(len(key)))
+			e.writeNumber(uint64(len(key)))
 			e.text = append(e.text, key...)
-			if err := e.any(item); err != nil {
+			if err := e.writeAny(item); err != nil {
 				return err
 			}
 		}
 		return nil
 	}
-	for tag, known := range dynamic {
+
+	for tag, known := range dynamicTypes {
 		if known == reflect.TypeOf(value) {
-			e.number(uint64(tag))
-			return e.value(reflect.ValueOf(value))
+			e.writeNumber(uint64(tag))
+			return e.writeValue(reflect.ValueOf(value))
 		}
 	}
 	return fmt.Errorf("a value of type %T cannot be sent", value)
 }
 
-func (e *encoder) err(err error) error {
+// writeError writes an error in the first form that fits. The forms keep what callers need: the identity for
+// [errors.Is], the type for [errors.As], the parts of [errors.Join], or at least the text and the cause.
+func (e *encoder) writeError(err error) error {
 	if err == nil {
-		e.number(noError)
+		e.writeNumber(noError)
 		return nil
 	}
-	for i, known := range knownErrors {
+
+	for i, known := range sentinelErrors {
 		if err == known { //nolint:errorlint // what wraps it has a text of its own
-			e.number(knownError)
-			e.number(uint64(i))
+			e.writeNumber(sentinelError)
+			e.writeNumber(uint64(i))
 			return nil
 		}
 	}
+
 	for i, known := range typedErrors {
 		if reflect.TypeOf(err) == known {
-			e.number(typedError)
-			e.number(uint64(i))
-			return e.value(reflect.ValueOf(err).Elem())
+			e.writeNumber(typedError)
+			e.writeNumber(uint64(i))
+			return e.writeValue(reflect.ValueOf(err).Elem())
 		}
 	}
+
+	// The decoder joins the parts again. That would lose the text of a fmt.Errorf with several %w, so compare it.
 	joined, wrapsSeveral := err.(interface{ Unwrap() []error })
 	if wrapsSeveral && errors.Join(joined.Unwrap()...).Error() == err.Error() {
-		e.number(joinedErrors)
-		return e.value(reflect.ValueOf(joined.Unwrap()))
+		e.writeNumber(joinedErrors)
+		return e.writeValue(reflect.ValueOf(joined.Unwrap()))
 	}
-	e.number(otherError)
-	e.bytes([]byte(err.Error()))
-	return e.err(errors.Unwrap(err))
+
+	e.writeNumber(otherError)
+	e.writeBytes([]byte(err.Error()))
+	return e.writeError(errors.Unwrap(err))
 }
 
-// otherErr is an error of the other process, with only its text and the error that it wraps.
-type otherErr struct {
+// remoteError is an error of the other process, with only its text and the error that it wraps.
+type remoteError struct {
 	text  string
 	cause error
 }
 
-func (e *otherErr) Error() string { return e.text }
-func (e *otherErr) Unwrap() error { return e.cause }
+func (e *remoteError) Error() string { return e.text }
+func (e *remoteError) Unwrap() error { return e.cause }
 
 var (
-	errGarbled = errors.New("the rendering process sent an invalid answer")
-	errTooMuch = errors.New("the answer of the rendering process is too large")
+	errGarbled  = errors.New("the rendering process sent an invalid answer")
+	errTooLarge = errors.New("the answer of the rendering process is too large")
 )
 
 // maxValues is the maximum number of values of type any, because each takes more memory than it has
@@ -260,25 +282,29 @@ const maxValues = 10_000_000
 // decoder reads the output of an encoder. If the input is invalid, it panics with one of the errors
 // above, which [decoder.decode] returns.
 type decoder struct {
-	text   []byte
+	// text is the part of the message that has not been read yet.
+	text []byte
+	// depth and values are counted for maxDepth and maxValues. A source may have taken over the rendering process, so
+	// its messages are not trusted.
 	depth  int
 	values int
-	// known are the files that were received last.
-	known fs.FS
+	// lastFiles are the files that were received last.
+	lastFiles fs.FS
 	// call calls a function of the other side.
 	call func(number uint64, function reflect.Type, arguments []reflect.Value) []reflect.Value
 }
 
-func (d *decoder) number() uint64 {
+func (d *decoder) readNumber() uint64 {
 	n, length := binary.Uvarint(d.text)
 	if length <= 0 {
-		panic(errGarbled)
+		panic(errGarbled) // The message has ended, or the number has more than 64 bits.
 	}
 	d.text = d.text[length:]
 	return n
 }
 
-func (d *decoder) take(length uint64) []byte {
+// readBytes returns the next bytes of the message, without copying them.
+func (d *decoder) readBytes(length uint64) []byte {
 	if length > uint64(len(d.text)) {
 		panic(errGarbled)
 	}
@@ -287,34 +313,36 @@ func (d *decoder) take(length uint64) []byte {
 	return taken
 }
 
-// index reads an index of a list.
-func (d *decoder) index(length int) int {
-	n := d.number()
+// readIndex reads an index, and checks that it is valid for a list of the given length.
+func (d *decoder) readIndex(length int) int {
+	n := d.readNumber()
 	if n >= uint64(length) {
 		panic(errGarbled)
 	}
 	return int(n)
 }
 
-// length reads the length of a list or a map. It returns false if that is nil. Every item has at
+// readLength reads the length of a list or a map. It returns false if that is nil. Every item has at
 // least one byte, so the length cannot reserve more memory than the size of the message.
-func (d *decoder) length() (int, bool) {
-	n := d.number()
+func (d *decoder) readLength() (int, bool) {
+	n := d.readNumber()
 	if n > uint64(len(d.text))+1 {
 		panic(errGarbled)
 	}
 	return int(n) - 1, n > 0
 }
 
-func (d *decoder) value(v reflect.Value) {
+// readValue reads what [encoder.writeValue] has written into v, which must be a settable zero value of the same type.
+func (d *decoder) readValue(v reflect.Value) {
 	d.depth++
 	if d.depth > maxDepth {
-		panic(errTooMuch)
+		panic(errTooLarge)
 	}
 	defer func() { d.depth-- }()
+
 	switch v.Kind() {
 	case reflect.Bool:
-		v.SetBool(d.number() == 1)
+		v.SetBool(d.readNumber() == 1)
 	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
 		n, length := binary.Varint(d.text)
 		if length <= 0 {
@@ -323,57 +351,60 @@ func (d *decoder) value(v reflect.Value) {
 		d.text = d.text[length:]
 		v.SetInt(n)
 	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64:
-		v.SetUint(d.number())
+		v.SetUint(d.readNumber())
 	case reflect.Float32, reflect.Float64:
-		v.SetFloat(math.Float64frombits(binary.BigEndian.Uint64(d.take(8))))
+		v.SetFloat(math.Float64frombits(binary.BigEndian.Uint64(d.readBytes(8))))
 	case reflect.String:
-		v.SetString(string(d.take(d.number())))
+		v.SetString(string(d.readBytes(d.readNumber())))
 	case reflect.Func:
-		d.function(v)
+		d.readFunction(v)
 	case reflect.Interface:
-		d.interfaceValue(v)
+		d.readInterface(v)
 	default:
-		d.compound(v)
+		d.readCompound(v)
 	}
 }
 
-func (d *decoder) compound(v reflect.Value) {
+// readCompound reads a slice, a map, a pointer, or the exported fields of a struct. What was sent as nil stays nil.
+func (d *decoder) readCompound(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Slice:
-		length, some := d.length()
-		if !some {
+		length, notNil := d.readLength()
+		if !notNil {
 			return
 		}
 		if v.Type().Elem().Kind() == reflect.Uint8 {
-			v.SetBytes(append([]byte{}, d.take(uint64(length))...))
+			// Bytes were written at once. Copy them, so that they do not keep the whole message in memory.
+			v.SetBytes(append([]byte{}, d.readBytes(uint64(length))...))
 			return
 		}
 		v.Set(reflect.MakeSlice(v.Type(), length, length))
 		for i := range length {
-			d.value(v.Index(i))
+			d.readValue(v.Index(i))
 		}
 	case reflect.Map:
-		length, some := d.length()
-		if !some {
+		length, notNil := d.readLength()
+		if !notNil {
 			return
 		}
 		v.Set(reflect.MakeMapWithSize(v.Type(), length))
 		for range length {
 			key := reflect.New(v.Type().Key()).Elem()
 			item := reflect.New(v.Type().Elem()).Elem()
-			d.value(key)
-			d.value(item)
+			d.readValue(key)
+			d.readValue(item)
 			v.SetMapIndex(key, item)
 		}
 	case reflect.Pointer:
-		if d.number() == 1 {
+		// 0 stands for nil, and 1 announces the value.
+		if d.readNumber() == 1 {
 			v.Set(reflect.New(v.Type().Elem()))
-			d.value(v.Elem())
+			d.readValue(v.Elem())
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if v.Type().Field(i).IsExported() {
-				d.value(v.Field(i))
+				d.readValue(v.Field(i))
 			}
 		}
 	default:
@@ -381,8 +412,9 @@ func (d *decoder) compound(v reflect.Value) {
 	}
 }
 
-func (d *decoder) function(v reflect.Value) {
-	number := d.number()
+// readFunction sets v to a function that calls the original in the other process. The number 0 stands for nil.
+func (d *decoder) readFunction(v reflect.Value) {
+	number := d.readNumber()
 	function := v.Type()
 	if number == 0 {
 		return
@@ -392,17 +424,18 @@ func (d *decoder) function(v reflect.Value) {
 	}))
 }
 
-func (d *decoder) interfaceValue(v reflect.Value) {
+// readInterface reads a value whose static type is an interface. A nil value leaves v as it is.
+func (d *decoder) readInterface(v reflect.Value) {
 	var found any
 	switch v.Type() {
 	case contextType:
-		return
+		return // Each process uses its own context, so nothing was sent.
 	case filesType:
-		found = d.files()
+		found = d.readFiles()
 	case errorType:
-		found = d.err()
+		found = d.readError()
 	case anyType:
-		found = d.any()
+		found = d.readAny()
 	default:
 		panic(errGarbled)
 	}
@@ -411,51 +444,56 @@ func (d *decoder) interfaceValue(v reflect.Value) {
 	}
 }
 
-func (d *decoder) any() any {
+// readAny reads a value of type any, which follows the index of its type in [dynamicTypes].
+func (d *decoder) readAny() any {
 	d.depth++
 	d.values++
 	if d.depth > maxDepth || d.values > maxValues {
-		panic(errTooMuch)
+		panic(errTooLarge)
 	}
 	defer func() { d.depth-- }()
-	known := dynamic[d.index(len(dynamic))]
-	switch known {
+
+	valueType := dynamicTypes[d.readIndex(len(dynamicTypes))]
+	switch valueType {
 	case nil:
 		return nil
 	case reflect.TypeFor[map[string]any]():
-		length, some := d.length()
-		if !some {
+		// Kubernetes objects consist mostly of such maps, so they skip the reflection.
+		length, notNil := d.readLength()
+		if !notNil {
 			return map[string]any(nil)
 		}
 		content := make(map[string]any, length)
 		for range length {
-			key := string(d.take(d.number()))
-			content[key] = d.any()
+			key := string(d.readBytes(d.readNumber()))
+			content[key] = d.readAny()
 		}
 		return content
 	}
-	v := reflect.New(known).Elem()
-	d.value(v)
+
+	v := reflect.New(valueType).Elem()
+	d.readValue(v)
 	return v.Interface()
 }
 
-func (d *decoder) err() error {
-	switch d.number() {
+// readError reads an error in one of the forms of [encoder.writeError].
+func (d *decoder) readError() error {
+	switch d.readNumber() {
 	case noError:
 		return nil
-	case knownError:
-		return knownErrors[d.index(len(knownErrors))]
+	case sentinelError:
+		return sentinelErrors[d.readIndex(len(sentinelErrors))]
 	case typedError:
-		v := reflect.New(typedErrors[d.index(len(typedErrors))].Elem())
-		d.value(v.Elem())
+		v := reflect.New(typedErrors[d.readIndex(len(typedErrors))].Elem())
+		d.readValue(v.Elem())
 		return v.Interface().(error)
 	case joinedErrors:
 		var joined []error
-		d.value(reflect.ValueOf(&joined).Elem())
+		d.readValue(reflect.ValueOf(&joined).Elem())
 		return errors.Join(joined...)
 	case otherError:
-		text := string(d.take(d.number()))
-		return &otherErr{text: text, cause: d.err()}
+		text := string(d.readBytes(d.readNumber()))
+		return &remoteError{text: text, cause: d.readError()}
 	}
 	panic(errGarbled)
 }
@@ -463,25 +501,27 @@ func (d *decoder) err() error {
 // encode writes values one after the other.
 func (e *encoder) encode(values ...reflect.Value) error {
 	for _, value := range values {
-		if err := e.value(value); err != nil {
+		if err := e.writeValue(value); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// decode reads values one after the other.
+// decode reads values one after the other. It returns the panics for an invalid message as errors. Any other panic is
+// a bug, and continues.
 func (d *decoder) decode(values ...reflect.Value) (err error) {
 	defer func() {
 		if reason := recover(); reason != nil {
-			if reason != errGarbled && reason != errTooMuch { //nolint:errorlint // these are the values that are thrown
+			if reason != errGarbled && reason != errTooLarge { //nolint:errorlint // these are the values that are thrown
 				panic(reason)
 			}
 			err = reason.(error)
 		}
 	}()
+
 	for _, value := range values {
-		d.value(value)
+		d.readValue(value)
 	}
 	return nil
 }

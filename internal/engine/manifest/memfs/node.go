@@ -16,9 +16,10 @@ type Node struct {
 	// size and read are set for a file.
 	size func() int64
 	read func() ([]byte, error)
-	// list is set for a folder. Its entries are sorted by [inOrder].
-	list    func() ([]Node, error)
-	refused error
+	// list is set for a folder. Its entries are sorted by [compareEntries].
+	list func() ([]Node, error)
+	// refusal is set for an entry that cannot be used.
+	refusal error
 }
 
 // File returns a file with a content, which must not change any more.
@@ -47,7 +48,7 @@ func LazyFolder(list func() ([]Node, error)) Node {
 		name: ".",
 		list: sync.OnceValues(func() ([]Node, error) {
 			entries, err := list()
-			slices.SortFunc(entries, inOrder)
+			slices.SortFunc(entries, compareEntries)
 			return entries, err
 		}),
 	}
@@ -55,15 +56,17 @@ func LazyFolder(list func() ([]Node, error)) Node {
 
 // Refused returns an entry that cannot be used, such as a link that leaves the source. Nobody knows
 // whether it stands for a file or a folder, so its mode is [fs.ModeIrregular].
-func Refused(reason error) Node { return Node{refused: reason} }
+func Refused(reason error) Node { return Node{refusal: reason} }
 
 // Tree returns a folder with the given files, and with folders that may be empty. All paths must be
 // valid ([fs.ValidPath]). If a file has the path of a folder, that path opens the file.
 func Tree(files map[string]Node, folders ...string) Node {
+	// entries contains the nodes in each folder, by the folder's path.
 	entries := map[string][]Node{".": nil}
 	folder := func(name string) Node {
 		return Node{name: name, list: func() ([]Node, error) { return entries[name], nil }}
 	}
+	// add puts an entry into its folder, and creates the folders above it that do not exist yet.
 	add := func(name string, entry Node) {
 		for {
 			entry.name = path.Base(name)
@@ -77,6 +80,7 @@ func Tree(files map[string]Node, folders ...string) Node {
 			entry = folder(parent)
 		}
 	}
+
 	for name, file := range files {
 		add(name, file)
 	}
@@ -86,14 +90,15 @@ func Tree(files map[string]Node, folders ...string) Node {
 			add(name, folder(name))
 		}
 	}
+
 	for _, list := range entries {
-		slices.SortFunc(list, inOrder)
+		slices.SortFunc(list, compareEntries)
 	}
 	return folder(".")
 }
 
-// inOrder sorts by name, and a file before a folder of the same name.
-func inOrder(a, b Node) int {
+// compareEntries sorts by name, and a file before a folder of the same name.
+func compareEntries(a, b Node) int {
 	return cmp.Or(strings.Compare(a.name, b.name), cmp.Compare(a.Mode()&fs.ModeDir, b.Mode()&fs.ModeDir))
 }
 
@@ -113,7 +118,7 @@ func (n Node) Unreadable(reason error) Node {
 func (n Node) Content() ([]byte, error) { return n.read() }
 
 // IsRefused reports whether the node comes from [Refused].
-func (n Node) IsRefused() bool { return n.refused != nil }
+func (n Node) IsRefused() bool { return n.refusal != nil }
 
 // Name implements [fs.FileInfo].
 func (n Node) Name() string { return n.name }
@@ -127,7 +132,7 @@ func (n Node) ModTime() time.Time { return time.Time{} }
 // Sys implements [fs.FileInfo].
 func (n Node) Sys() any { return nil }
 
-// Size implements [fs.FileInfo].
+// Size implements [fs.FileInfo]. It is 0 for a folder or a refused entry.
 func (n Node) Size() int64 {
 	if n.size == nil {
 		return 0
@@ -138,7 +143,7 @@ func (n Node) Size() int64 {
 // Mode implements [fs.FileInfo].
 func (n Node) Mode() fs.FileMode {
 	switch {
-	case n.refused != nil:
+	case n.refusal != nil:
 		return fs.ModeIrregular
 	case n.IsDir():
 		return fs.ModeDir | 0o555

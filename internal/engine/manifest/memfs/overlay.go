@@ -8,7 +8,7 @@ import (
 // Overlay returns a file system in which some files of another one have new contents. It reads all
 // other files from there when they are needed. A link counts as its target.
 func Overlay(under fs.FS, contents map[string][]byte) *FS {
-	return &FS{Root: overlay{under, contents}.folder(".")}
+	return &FS{Root: overlay{under, contents}.folderAt(".")}
 }
 
 type overlay struct {
@@ -16,27 +16,31 @@ type overlay struct {
 	contents map[string][]byte
 }
 
-func (o overlay) folder(name string) Node {
+// folderAt returns a folder whose entries are read when they are first needed.
+func (o overlay) folderAt(name string) Node {
 	return LazyFolder(func() ([]Node, error) {
 		entries, err := fs.ReadDir(o.under, name)
 		nodes := make([]Node, len(entries))
 		for i, entry := range entries {
-			nodes[i] = o.entry(path.Join(name, entry.Name())).Named(entry.Name())
+			nodes[i] = o.nodeAt(path.Join(name, entry.Name())).Named(entry.Name())
 		}
 		return nodes, err
 	})
 }
 
-func (o overlay) entry(name string) Node {
+// nodeAt returns the node for a path that a folder of the underlying file system lists.
+func (o overlay) nodeAt(name string) Node {
 	if content, replaced := o.contents[name]; replaced {
 		return File(content)
 	}
+
 	info, err := fs.Stat(o.under, name)
 	switch {
 	case err != nil:
+		// For example, a link leaves the source. Only using this entry fails, not listing its folder.
 		return Refused(err)
 	case info.IsDir():
-		return o.folder(name)
+		return o.folderAt(name)
 	}
 	return LazyFile(info.Size, func() ([]byte, error) { return fs.ReadFile(o.under, name) })
 }

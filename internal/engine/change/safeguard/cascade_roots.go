@@ -102,17 +102,19 @@ func (g Safeguard) discover(
 
 	// A Namespace can contain objects of any group.
 	selected := func(gv schema.GroupVersion) bool {
-		return namespace >= 0 || slices.Contains(roots, cascadeRoot{id: apiServiceOf(gv)}) ||
-			slices.ContainsFunc(patterns, func(pattern component.TypePattern) bool {
-				return pattern.MatchesGroup(gv.Group)
-			})
+		if namespace >= 0 {
+			return true
+		}
+		isServedByRoot := slices.Contains(roots, cascadeRoot{id: apiServiceOf(gv)})
+		matchesGroup := func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) }
+		return isServedByRoot || slices.ContainsFunc(patterns, matchesGroup)
 	}
 
 	ctx, done := g.acquire(ctx)
 	defer done()
 	catalog := g.access.ProviderCluster().Catalog
 	types, err := catalog.DeletableTypes(ctx, selected)
-	mayHaveStoppedAPI := g.deletionBegun || g.resumed
+	mayHaveStoppedAPI := g.checkpoint == lastCheck || g.resumed
 	if mayHaveStoppedAPI && cluster.IsUndiscovered(err) {
 		// The component may already have deleted the pods behind its own APIService, which then never answers again.
 		types, err = catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool {
@@ -152,8 +154,8 @@ func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Ty
 	if root.stays {
 		// Its owner does not matter, so the download of its schemas can be saved.
 		name := schema.ParseGroupResource(root.id.Name)
-		if served, err := s.ProviderCluster().Catalog.TypeOf(ctx, name); err == nil &&
-			served.Resource.GroupResource() == name {
+		served, err := s.ProviderCluster().Catalog.TypeOf(ctx, name)
+		if err == nil && served.Resource.GroupResource() == name {
 			return []object.Type{served}, nil
 		}
 	}
@@ -168,7 +170,8 @@ func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Ty
 	}
 	if !root.stays {
 		// A CRD that has lost the component's ownership label is not deleted, so its instances are safe.
-		if own, err := record.Owns(ctx, s, g.owner, g.deleted[root.id], liveCRD); err != nil || !own {
+		own, err := record.Owns(ctx, s, g.owner, g.deleted[root.id], liveCRD)
+		if err != nil || !own {
 			return nil, err
 		}
 	}

@@ -93,10 +93,9 @@ func (g Safeguard) Preview(
 	// A Namespace or CRD that is recreated or purged loses its content, too, so the plan must list that. But
 	// recreations and purges have their own checks, which report obstacles and errors.
 	g.bestEffort = true
-	g.isLastCheck = true
-	emptied, _ := g.survey(ctx, rootsAmong(changes, func(c *decide.Change) bool {
-		return isRecreated(c) || c.Policies.PurgeOrder != nil
-	}), nil)
+	g.checkpoint = recreationCheck
+	isRecreatedOrPurged := func(c *decide.Change) bool { return isRecreated(c) || c.Policies.PurgeOrder != nil }
+	emptied, _ := g.survey(ctx, rootsAmong(changes, isRecreatedOrPurged), nil)
 	for _, scan := range emptied {
 		delete(scan.byOutcome, blocks)
 	}
@@ -116,7 +115,8 @@ func (g Safeguard) PreviewDeletion(ctx context.Context, removals []*record.Remov
 
 	g.bestEffort = true
 	g.AddRemovals(removals)
-	results, _ := g.survey(ctx, slices.DeleteFunc(deletedRoots(removals), cascadeRoot.isAPIService), nil)
+	namespacesAndCRDs := slices.DeleteFunc(deletedRoots(removals), cascadeRoot.isAPIService)
+	results, _ := g.survey(ctx, namespacesAndCRDs, nil)
 
 	all := contentOf(results)
 	for _, scan := range results {

@@ -45,7 +45,8 @@ func (g Safeguard) occupantOf(
 		ObjectMeta: meta,
 		id:         object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: meta.Namespace, Name: meta.Name},
 	}
-	o.approved, o.own = cluster.IsNamedLoss(ctx, o.id, o.UID), g.deletedByPeers.Has(o.id)
+	o.approved = cluster.IsNamedLoss(ctx, o.id, o.UID)
+	o.own = g.deletedByPeers.Has(o.id)
 	if item := g.deleted[o.id]; item != nil {
 		// The name is not enough: the component does not delete an object that has got another owner.
 		o.own, err = record.Owns(ctx, g.access, g.owner, item, o)
@@ -64,7 +65,8 @@ func (g Safeguard) occupantOf(
 		}
 		o.writers = append(o.writers, entry.Manager)
 		// A patch does not make an object that of a component.
-		if _, isPatch := component.PatchOwner(entry.Manager); !isPatch && !g.access.Managers().IsController(entry) {
+		_, isPatch := component.PatchOwner(entry.Manager)
+		if !isPatch && !g.access.Managers().IsController(entry) {
 			nonControllers = append(nonControllers, entry.Manager)
 		}
 	}
@@ -101,6 +103,6 @@ func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
 
 // allOwners reports whether an object has owner references, and a condition holds for all of them.
 func (o *occupant) allOwners(holds func(metav1.OwnerReference) bool) bool {
-	return len(o.OwnerReferences) > 0 &&
-		!slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return !holds(ref) })
+	fails := func(ref metav1.OwnerReference) bool { return !holds(ref) }
+	return len(o.OwnerReferences) > 0 && !slices.ContainsFunc(o.OwnerReferences, fails)
 }

@@ -62,11 +62,9 @@ func endangeredOrphans(removals []*record.Removal) []string {
 	var lines []string
 	for _, removal := range removals {
 		if !removal.Orphan {
-			lines = append(lines, inUseLine(
-				removal.Item.ID.String(),
-				noun{"object to keep", "objects to keep"},
-				orphans[removal.Item.ID],
-			)...)
+			root := removal.Item.ID
+			what := noun{"object to keep", "objects to keep"}
+			lines = append(lines, inUseLine(root.String(), what, orphans[root])...)
 		}
 	}
 	return lines
@@ -91,11 +89,12 @@ func orphansByRoot(removals []*record.Removal) map[object.ID][]string {
 // objects that it orphans.
 func OrphansBlockDestroyWarning(component, prefix string, removals []*record.Removal) (fault.Warning, bool) {
 	lines := endangeredOrphans(removals)
-	return fault.Warning{
+	warning := fault.Warning{
 		Title: fmt.Sprintf("Component %s cannot be destroyed yet", component),
 		Lines: append(lines, " Deleting a namespace or CRD would also delete the objects to keep. "+keepAdvice(prefix)+
 			" Until then, a destroy fails before it deletes anything."),
-	}, len(lines) > 0
+	}
+	return warning, len(lines) > 0
 }
 
 func keepAdvice(prefix string) string {

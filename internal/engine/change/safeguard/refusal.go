@@ -20,8 +20,10 @@ func (g Safeguard) refuse(ctx context.Context, results []scanResult) error {
 		if scan.isNamespace() {
 			what = noun{"object in it", "objects in it"}
 		}
-		blocked = append(blocked, inUseLine(scan.String(), what, scan.names(scan.byOutcome[blocks]))...)
-		unnamed = append(unnamed, inUseLine(scan.String(), what, scan.names(g.unapproved(ctx, scan)))...)
+		blocking := scan.names(scan.byOutcome[blocks])
+		blocked = append(blocked, inUseLine(scan.String(), what, blocking)...)
+		unapproved := scan.names(g.unapproved(ctx, scan))
+		unnamed = append(unnamed, inUseLine(scan.String(), what, unapproved)...)
 	}
 
 	// Objects that block come first, because a new plan would not help against them.
@@ -74,18 +76,17 @@ func (g Safeguard) refusal(findings []string) error {
 		advice += " To also delete objects that the component does not manage, apply skip_safeguards = true first. " +
 			skipOnce
 	}
+	rootsAre := phrase.Counted(len(findings), "CRD, APIService or namespace is", "CRDs, APIServices or namespaces are")
 	return &fault.ComponentError{
 		Title: g.title,
-		Err: errors.New(" " +
-			phrase.Counted(len(findings), "CRD, APIService or namespace is", "CRDs, APIServices or namespaces are") +
-			" still in use. The deletion would also delete these objects:\n" +
+		Err: errors.New(" " + rootsAre + " still in use. The deletion would also delete these objects:\n" +
 			strings.Join(findings, "\n") + "\n " + advice + " " + g.progressNote()),
 	}
 }
 
 // progressNote says what has happened before a refusal.
 func (g Safeguard) progressNote() string {
-	if g.deletionBegun {
+	if g.checkpoint == lastCheck {
 		return "Other objects of the component may already be deleted."
 	}
 	return "Nothing was deleted."
@@ -95,14 +96,14 @@ func (g Safeguard) progressNote() string {
 // listed.
 func (g Safeguard) explainReadError(question string, err error) error {
 	_, advised := errors.AsType[*cluster.UnreadableOwnersError](err)
-	switch reason := cluster.ReasonOf(err); {
+	reason := cluster.ReasonOf(err)
+	noConnection := reason == cluster.Unreachable || reason == cluster.Unauthorized
+	interrupted := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
+	switch {
 	case reason == cluster.Forbidden:
 		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s",
 			question, err, g.progressNote(), skipAdvice)
-	case reason == cluster.Unreachable, reason == cluster.Unauthorized,
-		cluster.IsConversionFailure(err),
-		errors.Is(err, context.Canceled),
-		errors.Is(err, context.DeadlineExceeded), advised:
+	case noConnection, cluster.IsConversionFailure(err), interrupted, advised:
 		// These are reported as anywhere else, without the advice to skip the safeguards.
 		return g.access.ConnectionError(err)
 	case cluster.IsUndiscovered(err):

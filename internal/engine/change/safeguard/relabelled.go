@@ -27,14 +27,13 @@ func Relabelled(
 	live observe.LiveObjects,
 ) (warnings []fault.Warning, _ error) {
 	// Read by name what should be deleted, but was not found by its label. It is either gone or relabelled.
-	found, err := parallel.Map(ctx, s.Options.Workers, removals, func(
-		ctx context.Context, removal *record.Removal,
-	) (*unstructured.Unstructured, error) {
+	readUnlisted := func(ctx context.Context, removal *record.Removal) (*unstructured.Unstructured, error) {
 		if removal.Orphan || removal.Item.MayBeAbsent() || live[removal.Item.ID] != nil {
 			return nil, nil
 		}
 		return observe.GetItem(ctx, s, &removal.Item)
-	})
+	}
+	found, err := parallel.Map(ctx, s.Options.Workers, removals, readUnlisted)
 	if err != nil {
 		return nil, err
 	}

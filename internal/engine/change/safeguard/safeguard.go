@@ -50,10 +50,8 @@ type Safeguard struct {
 	skipSafeguards bool
 	// wholeComponent is true for the deletion of a component, and false for a prune.
 	wholeComponent bool
-	// deletionBegun reports whether this run may already have deleted objects of the component.
-	deletionBegun bool
-	// isLastCheck reports whether no further check precedes the deletion, so that no decision can be put off.
-	isLastCheck bool
+	// checkpoint says when the check runs.
+	checkpoint checkpoint
 	// resumed reports whether an earlier run has begun the deletion.
 	resumed bool
 	// bestEffort means that a survey only serves the warnings of a plan. It gives up on a slow request, and can
@@ -65,6 +63,20 @@ type Safeguard struct {
 	timeout  time.Duration
 	deadline time.Time
 }
+
+// checkpoint is the moment of a check. A plan uses that of the check which it predicts.
+type checkpoint int
+
+const (
+	// firstCheck precedes all deletions. Only this check can put off a decision, because another one follows.
+	firstCheck checkpoint = iota
+	// lastCheck comes right before the deletion of a type or Namespace. By then, this run may have deleted other
+	// objects of the component.
+	lastCheck
+	// recreationCheck is for a type or Namespace that is deleted to be created again. It does not count on the
+	// deletion of other objects.
+	recreationCheck
+)
 
 // NewSafeguard returns the checks for objects that leave their component during an apply.
 func NewSafeguard(
@@ -100,8 +112,7 @@ func NewDeletionSafeguard(
 
 // ForLastCheck returns the safeguard for the check right before the deletion of a type or Namespace.
 func (g Safeguard) ForLastCheck() Safeguard {
-	g.deletionBegun = true
-	g.isLastCheck = true
+	g.checkpoint = lastCheck
 	return g
 }
 
@@ -130,7 +141,11 @@ func (g Safeguard) AddRemovals(removals []*record.Removal) {
 // StaysInCluster reports whether an object that leaves its component stays in the cluster, because it is
 // orphaned or moves to another component of the run.
 func (g Safeguard) StaysInCluster(removal *record.Removal) bool {
-	return removal.Orphan || g.peers.Moves.Gainer(moves.ObjectOf(g.owner, removal.Item.ID), g.owner.ID) != ""
+	if removal.Orphan {
+		return true
+	}
+	newOwner := g.peers.Moves.Gainer(moves.ObjectOf(g.owner, removal.Item.ID), g.owner.ID)
+	return newOwner != ""
 }
 
 // Check returns an error if the removals would also delete other objects. Call it before the first
@@ -179,7 +194,7 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change,
 		return g.checkOrphansInRecreated(ctx, changes, leaving)
 	}
 
-	g.isLastCheck = true
+	g.checkpoint = recreationCheck
 	results, err := g.survey(ctx, rootsAmong(changes, isRecreated), nil)
 	if err != nil {
 		return err

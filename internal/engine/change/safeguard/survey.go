@@ -65,11 +65,8 @@ func (g Safeguard) survey(
 	}
 
 	// Read all roots before any object is judged, because its owners can be in another one.
-	listings, err := parallel.Map(ctx, g.access.Options.Workers, roots, func(
-		ctx context.Context, root cascadeRoot,
-	) ([]listing, error) {
-		return g.read(ctx, root, discovered)
-	})
+	readRoot := func(ctx context.Context, root cascadeRoot) ([]listing, error) { return g.read(ctx, root, discovered) }
+	listings, err := parallel.Map(ctx, g.access.Options.Workers, roots, readRoot)
 	r := g.newRule(discovered)
 	occupants := map[cascadeRoot][]*occupant{}
 	unlisted := map[cascadeRoot][]schema.GroupKind{}
@@ -92,10 +89,9 @@ func (g Safeguard) survey(
 	}
 
 	// Assume a finalizer at first. Only if that puts off a decision is it worth the requests to find out.
-	r.finalizing = err == nil && !g.isLastCheck
-	if slices.ContainsFunc(r.results(roots, occupants), func(scan scanResult) bool {
-		return len(scan.byOutcome[deferred]) > 0
-	}) {
+	r.finalizing = err == nil && g.checkpoint == firstCheck
+	hasDeferred := func(scan scanResult) bool { return len(scan.byOutcome[deferred]) > 0 }
+	if slices.ContainsFunc(r.results(roots, occupants), hasDeferred) {
 		r.finalizing, err = g.hasFinalizer(ctx)
 	}
 
@@ -163,9 +159,7 @@ func (g Safeguard) read(ctx context.Context, root cascadeRoot, discovered []obje
 		return nil, err
 	}
 
-	return parallel.Map(ctx, g.access.Options.Workers, types, func(
-		ctx context.Context, served object.Type,
-	) (listing, error) {
+	listType := func(ctx context.Context, served object.Type) (listing, error) {
 		var namespace string
 		if root.isNamespace() {
 			namespace = root.id.Name
@@ -181,14 +175,18 @@ func (g Safeguard) read(ctx context.Context, root cascadeRoot, discovered []obje
 		default:
 			return listing{}, g.explainReadError(kind+" has other custom resources", err)
 		}
-	})
+	}
+	return parallel.Map(ctx, g.access.Options.Workers, types, listType)
 }
 
 // toleratesReadError reports whether a check leaves out a kind that it cannot read. A plan can have fewer
 // permissions than its apply, and must still name the objects of the other kinds. The plan of a deletion
 // never fails, so it tolerates any error.
 func (g Safeguard) toleratesReadError(err error) bool {
-	return err != nil && g.bestEffort && (g.wholeComponent || cluster.ReasonOf(err) == cluster.Forbidden)
+	if err == nil || !g.bestEffort {
+		return false
+	}
+	return g.wholeComponent || cluster.ReasonOf(err) == cluster.Forbidden
 }
 
 // list returns the objects of a type, in a namespace or in all. It uses the provider's own identity.
@@ -292,7 +290,8 @@ func (g Safeguard) hasFinalizer(ctx context.Context) (bool, error) {
 	}
 
 	live, err := observe.ListOwned(ctx, g.access, g.owner, items)
-	return slices.ContainsFunc(items, func(item record.Item) bool {
+	found := slices.ContainsFunc(items, func(item record.Item) bool {
 		return live[item.ID] != nil && object.HasControllerFinalizer(live[item.ID])
-	}), err
+	})
+	return found, err
 }

@@ -40,11 +40,12 @@ func (t Terminating) String() string {
 
 // Overdue returns the error about a wait that at least one object has outlasted.
 func (t Terminating) Overdue(waited time.Duration) error {
+	example := slices.MinFunc(slices.Collect(maps.Keys(t)), object.ID.Compare)
 	return fault.ComponentErrorf(
 		fmt.Sprintf("Custom resources are still terminating after %s", phrase.ShortDuration(waited)),
 		"An operator has not finished the deletion of %s. The provider removes no finalizer, because the operator may have to "+
 			"delete something outside the cluster. Check that the operator works. %s",
-		t, fault.TerminatingAdvice(slices.MinFunc(slices.Collect(maps.Keys(t)), object.ID.Compare), t.String()))
+		t, fault.TerminatingAdvice(example, t.String()))
 }
 
 // refuseOnceSettled is [Safeguard.refuse] for the results of a survey. Instead of refusing, it repeats the survey
@@ -73,7 +74,8 @@ func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanR
 			return err
 		}
 
-		terminating, refusal = terminatingIn(results), g.refuse(ctx, results)
+		terminating = terminatingIn(results)
+		refusal = g.refuse(ctx, results)
 		remaining := deadline.Sub(g.access.Now())
 		switch {
 		case refusal == nil, len(terminating) == 0 && !waited:
@@ -102,7 +104,8 @@ func terminatingIn(results []scanResult) Terminating {
 		for judged, occupants := range scan.byOutcome {
 			for _, o := range occupants {
 				// In a Namespace, nothing is judged as awaited, so the deletion timestamp decides.
-				if judged == awaited || o.DeletionTimestamp != nil && loss.IsCustom(o.id.GroupKind()) {
+				isTerminatingCustom := o.DeletionTimestamp != nil && loss.IsCustom(o.id.GroupKind())
+				if judged == awaited || isTerminatingCustom {
 					found[o.id] = metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}
 				}
 			}

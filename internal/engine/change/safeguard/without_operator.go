@@ -49,7 +49,8 @@ func (g Safeguard) withoutOperator(
 		}
 
 		// A managed type has a result of its own, besides that of its CRD.
-		if kind := remaining[0].id.GroupKind(); scan.isManagedType() || !component.MatchesAny(g.managedTypes, kind) {
+		kind := remaining[0].id.GroupKind()
+		if scan.isManagedType() || !component.MatchesAny(g.managedTypes, kind) {
 			all = append(all, WithoutOperator{
 				Kind:    kind,
 				Names:   scan.names(remaining),
@@ -65,9 +66,10 @@ func (g Safeguard) withoutOperator(
 func (g Safeguard) abandonedCRDs(removals []*record.Removal, changes []*decide.Change) (roots []cascadeRoot) {
 	// The group apps has Deployments, StatefulSets and DaemonSets. A Job is no operator.
 	isWorkload := func(id object.ID) bool { return id.Group == object.StatefulSetKind.Group }
-	if !slices.ContainsFunc(removals, func(r *record.Removal) bool {
+	deletesWorkload := slices.ContainsFunc(removals, func(r *record.Removal) bool {
 		return isWorkload(r.Item.ID) && !g.StaysInCluster(r)
-	}) {
+	})
+	if !deletesWorkload {
 		return nil
 	}
 
@@ -77,7 +79,8 @@ func (g Safeguard) abandonedCRDs(removals []*record.Removal, changes []*decide.C
 			roots = append(roots, cascadeRoot{id: removal.Item.ID, stays: true})
 		}
 	}
-	if !slices.ContainsFunc(changes, func(c *decide.Change) bool { return isWorkload(c.ID) }) {
+	keepsWorkload := slices.ContainsFunc(changes, func(c *decide.Change) bool { return isWorkload(c.ID) })
+	if !keepsWorkload {
 		for _, change := range changes {
 			roots = append(roots, cascadeRoot{id: change.ID, stays: true})
 		}

@@ -53,9 +53,9 @@ func findCycle(ctx context.Context, s *session.Access, peers *session.Peers, c c
 		return known[name], nil
 	}
 
-	return pathTo(
-		c.Identity().Key(), []string{c.Identity().Key()}, c.DependencyNames(), map[string]bool{}, dependenciesOf,
-	)
+	self := c.Identity().Key()
+	seen := map[string]bool{}
+	return pathTo(self, []string{self}, c.DependencyNames(), seen, dependenciesOf)
 }
 
 // pathTo searches a path of dependencies to the component goal, depth first. way is the path so far, and next are
@@ -77,7 +77,9 @@ func pathTo(
 		if err != nil {
 			return nil, err
 		}
-		if found, err := pathTo(goal, append(slices.Clone(way), name), further, seen, dependenciesOf); found != nil || err != nil {
+		longerWay := append(slices.Clone(way), name)
+		found, err := pathTo(goal, longerWay, further, seen, dependenciesOf)
+		if found != nil || err != nil {
 			return found, err
 		}
 	}

@@ -109,8 +109,8 @@ func AwaitDependents(
 	if err := pending(record.Names(remaining)); err != nil {
 		return err
 	}
-	remaining, err = awaitDeletions(ctx, s, scope, deadline, remaining,
-		func(headers []record.Header) []record.Header { return dependents(id, headers) })
+	selectDependents := func(headers []record.Header) []record.Header { return dependents(id, headers) }
+	remaining, err = awaitDeletions(ctx, s, scope, deadline, remaining, selectDependents)
 	if err != nil || len(remaining) == 0 {
 		return err
 	}
@@ -136,13 +136,14 @@ func awaitDeletions(
 		})
 	}
 
+	allBeingDeleted := func(headers []record.Header) bool { return len(notBeingDeleted(headers)) == 0 }
+	someStay := func(headers []record.Header) bool { return !allBeingDeleted(headers) }
+
 	// First give Terraform a moment to start the deletions. If all have started, wait for their end, but give up as
 	// soon as one of the components is no longer being deleted.
-	err := await(s.Now().Add(dependentsGrace), func(remaining []record.Header) bool {
-		return len(notBeingDeleted(remaining)) == 0
-	})
-	if len(remaining) > 0 && len(notBeingDeleted(remaining)) == 0 && !cluster.IsLoggedOut(err) {
-		err = await(deadline, func(remaining []record.Header) bool { return len(notBeingDeleted(remaining)) > 0 })
+	err := await(s.Now().Add(dependentsGrace), allBeingDeleted)
+	if len(remaining) > 0 && allBeingDeleted(remaining) && !cluster.IsLoggedOut(err) {
+		err = await(deadline, someStay)
 	}
 
 	// Only a lost login and an interruption are errors here. After a timeout, the caller names what remains.
@@ -179,8 +180,8 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 	}
 
 	if len(remaining) > 0 {
-		remaining, err = awaitDeletions(ctx, s, scope, s.Now().Add(usersTimeout), remaining,
-			func(headers []record.Header) []record.Header { return record.UsersOfBlueprint(id, headers) })
+		selectUsers := func(headers []record.Header) []record.Header { return record.UsersOfBlueprint(id, headers) }
+		remaining, err = awaitDeletions(ctx, s, scope, s.Now().Add(usersTimeout), remaining, selectUsers)
 	}
 	if err != nil || len(remaining) == 0 {
 		return warnings, err

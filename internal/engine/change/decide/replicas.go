@@ -8,8 +8,9 @@ import (
 // FixedReplicas returns the replicas of a manifest. fixed is false unless the component keeps its own workload at
 // that number. It does not for a hook, for an object that is written only once, or if the replicas are ignored.
 func (c *Change) FixedReplicas() (replicas int64, fixed bool) {
-	if c.IsOwnedByOthers() || c.Hook != nil || c.UnlessExists ||
-		c.Policies.Reconcile.WritesOnce() || Ignores(c.Want, loss.Replicas) {
+	isHook := c.Hook != nil
+	writtenOnce := c.UnlessExists || c.Policies.Reconcile.WritesOnce()
+	if c.IsOwnedByOthers() || isHook || writtenOnce || Ignores(c.Want, loss.Replicas) {
 		return 0, false
 	}
 	return object.ReplicasOf(c.Object.Object)

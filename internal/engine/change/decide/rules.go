@@ -56,11 +56,9 @@ func RulesRestored(live loss.Snapshot) loss.Rules {
 // anything around it, as /spec does for /spec/replicas.
 func Ignores(want *component.Want, field loss.Field) bool {
 	names := strings.Split(string(field), "/")
+	matches := func(token, name string) bool { return token == name || token == "*" }
 	return slices.ContainsFunc(want.Ignored, func(pattern string) bool {
 		tokens := strings.Split(pattern, "/")
-		return len(tokens) <= len(names) &&
-			slices.EqualFunc(tokens, names[:len(tokens)], func(token, name string) bool {
-				return token == name || token == "*"
-			})
+		return len(tokens) <= len(names) && slices.EqualFunc(tokens, names[:len(tokens)], matches)
 	})
 }

@@ -12,11 +12,16 @@ import (
 func NeedsWait(c component.Component, change *Change) bool {
 	kind := change.ID.GroupKind()
 	// An APIService or a KEDA ScaledObject may never become ready while the component has no pods.
-	if change.SharedWith != "" || c.Stopped && (kind == object.APIServiceKind || kind == object.ScaledObjectKind) {
+	needsPods := kind == object.APIServiceKind || kind == object.ScaledObjectKind
+	isSharedCRD := change.SharedWith != ""
+	if isSharedCRD || (c.Stopped && needsPods) {
 		return false
 	}
 
-	needed := object.BringsTypes(change.ID) || change.Policies.PurgeOrder != nil || change.Policies.StatusHints.RunsOnce
+	isPurged := change.Policies.PurgeOrder != nil
+	if object.BringsTypes(change.ID) || isPurged || change.Policies.StatusHints.RunsOnce {
+		return true
+	}
 	// In a stopped component, the wait for a stopped workload is the wait for its pods to end.
-	return needed || c.Wait != component.WaitApplied && (!c.Stopped || change.Stopped)
+	return c.Wait != component.WaitApplied && (!c.Stopped || change.Stopped)
 }

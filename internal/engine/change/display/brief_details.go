@@ -19,12 +19,14 @@ func BriefDetails(c overview.Change) string {
 		case c.Before[key] != "" && c.After[key] != "" && !c.Unknown[key]:
 			privacy := c.Privacy(key)
 			// Keep the changes of schemas, and those of long texts if their values may be printed.
-			elided := slices.DeleteFunc(
-				fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole),
-				func(change diff.Change) bool {
-					_, isSchema := c.SchemaAt(key, change.Path.String())
-					return !isSchema && (len(change.Elisions()) == 0 || privacy.NoValues)
-				})
+			changes := fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole)
+			elided := slices.DeleteFunc(changes, func(change diff.Change) bool {
+				if _, isSchema := c.SchemaAt(key, change.Path.String()); isSchema {
+					return false
+				}
+				isLongText := len(change.Elisions()) > 0
+				return !isLongText || privacy.NoValues
+			})
 			lines = append(lines, objectLines(key, changeLines(c, key, elided, false))...)
 		}
 	}

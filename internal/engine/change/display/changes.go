@@ -17,9 +17,9 @@ import (
 func RewrittenResources(before, after string) []string {
 	var names []string
 	for _, change := range fields.Compare(before, after, diff.Privacy{}, diff.Whole) {
-		if name := fields.Short(change.Path.String()); strings.Contains(name, ".resources.") &&
-			IsSameQuantity(object.LeafText(change.Before),
-				object.LeafText(change.After)) {
+		name := fields.Short(change.Path.String())
+		isResource := strings.Contains(name, ".resources.")
+		if isResource && IsSameQuantity(object.LeafText(change.Before), object.LeafText(change.After)) {
 			names = append(names, name)
 		}
 	}
@@ -56,7 +56,8 @@ func PendingChanges(before, after map[string]string, unknown map[string]bool, pr
 		case from != to:
 			was, _ := object.DecodeCanonical(from)
 			is, _ := object.DecodeCanonical(to)
-			lines = append(append(lines, " ~ "+key), Differences(was, is, privacy(key))...)
+			lines = append(lines, " ~ "+key)
+			lines = append(lines, Differences(was, is, privacy(key))...)
 		}
 	}
 	return lines

@@ -24,12 +24,13 @@ func Limit(found [][]string) []string {
 	var lines []string
 	for i, block := range found {
 		if len(lines) >= linesOfWarning {
-			return append(lines, fmt.Sprintf(" and %d more %s", len(found)-i,
-				phrase.Plural(len(found)-i, "object", "objects")))
+			more := len(found) - i
+			return append(lines, fmt.Sprintf(" and %d more %s", more, phrase.Plural(more, "object", "objects")))
 		}
 
 		fields := block[1:]
-		lines = append(append(lines, block[0]), fields[:min(linesOfObject, len(fields))]...)
+		lines = append(lines, block[0])
+		lines = append(lines, fields[:min(linesOfObject, len(fields))]...)
 		if more := len(fields) - linesOfObject; more > 0 {
 			lines = append(lines, fmt.Sprintf("     and %d more %s", more, phrase.Plural(more, "field", "fields")))
 		}
@@ -39,7 +40,8 @@ func Limit(found [][]string) []string {
 
 // Differences returns a line of a warning for each field in which two objects differ.
 func Differences(before, after any, privacy diff.Privacy) []string {
-	return warningLines("", diff.Compare(privacy.Cover(before), privacy.Cover(after), diff.IntoMaps), privacy)
+	changes := diff.Compare(privacy.Cover(before), privacy.Cover(after), diff.IntoMaps)
+	return warningLines("", changes, privacy)
 }
 
 // warningLines returns a line for each change below a path. The order of named items does not count.
@@ -53,8 +55,7 @@ func warningLines(below string, changes []diff.Change, privacy diff.Privacy) []s
 		text := c.Verb()
 		if !privacy.NoValues {
 			c = withoutHiddenContext(c)
-			text = fields.Short(jsonOr(c.Before, absentBefore)) + " -> " +
-				fields.Short(jsonOr(c.After, absentAfter))
+			text = fields.Short(jsonOr(c.Before, absentBefore)) + " -> " + fields.Short(jsonOr(c.After, absentAfter))
 		}
 		lines = append(lines, "     "+below+c.Path.WithKeys()+": "+text)
 	}

@@ -13,9 +13,12 @@ import (
 // Those of a pod template restart pods.
 func OnlyVersionLabels(before, after string) bool {
 	changes := fields.Compare(before, after, diff.Privacy{}, diff.Whole)
-	return len(changes) > 0 && !slices.ContainsFunc(changes, func(c diff.Change) bool {
-		return !overview.IsVersionLabel(c.Path.String()) || !strings.HasPrefix(c.Path.String(), ".metadata.")
+	hasOtherChange := slices.ContainsFunc(changes, func(c diff.Change) bool {
+		path := c.Path.String()
+		isOwnVersionLabel := overview.IsVersionLabel(path) && strings.HasPrefix(path, ".metadata.")
+		return !isOwnVersionLabel
 	})
+	return len(changes) > 0 && !hasOtherChange
 }
 
 // EntryFields returns the changed fields of an object for its entry in the attribute "changes". Version labels

@@ -73,9 +73,13 @@ func withheldLines(c diff.Change, places map[string]string, privacy diff.Privacy
 // indentation, with which deeply nested JSON would grow without a limit.
 func longValueLines(value any) []string {
 	text, _ := value.(string)
-	var broken bytes.Buffer
 	text = strings.TrimSpace(text)
-	if strings.Contains(text, "\n") || json.Indent(&broken, []byte(text), "", "") != nil {
+	if strings.Contains(text, "\n") {
+		return valueLines(value)
+	}
+
+	var broken bytes.Buffer
+	if err := json.Indent(&broken, []byte(text), "", ""); err != nil {
 		return valueLines(value)
 	}
 	return textLines(broken.String())

@@ -50,7 +50,8 @@ func ViewOf(ownerLabels component.OwnerLabels, change *decide.Change) View {
 	for i, pointer := range pointers {
 		// An item can have another index in the live object. Matches do not overlap, so the first pass
 		// skips every other index in a row.
-		pointers[i] = indexes.ReplaceAllString(indexes.ReplaceAllString(pointer, "/*$1"), "/*$1")
+		firstPass := indexes.ReplaceAllString(pointer, "/*$1")
+		pointers[i] = indexes.ReplaceAllString(firstPass, "/*$1")
 	}
 	privacy.Pointers = pointers
 	return View{ownerLabels, privacy}

@@ -30,11 +30,15 @@ func (l leftovers) suspects() *fieldpath.Set {
 	}
 
 	// What the update adds or changes. A new map counts as one field.
+	isNew := func(path fieldpath.Path) bool {
+		_, exists := fields.At(l.live, path)
+		return !exists
+	}
 	for path := range l.asked.All() {
 		is, _ := fields.At(l.manifest, path)
-		if was, _ := fields.At(l.live, path); !equality.Semantic.DeepEqual(was, is) {
-			changed.Insert(outermost(path,
-				func(outer fieldpath.Path) bool { _, exists := fields.At(l.live, outer); return !exists }))
+		was, _ := fields.At(l.live, path)
+		if !equality.Semantic.DeepEqual(was, is) {
+			changed.Insert(outermost(path, isNew))
 		}
 	}
 
@@ -44,8 +48,9 @@ func (l leftovers) suspects() *fieldpath.Set {
 		parent, _ := fields.At(l.live, path[:len(path)-1])
 		siblings, _ := parent.(map[string]any)
 		for name := range siblings {
-			if other := fields.Sibling(path, name); !fields.Reaches(l.asked, other) &&
-				(name == "caBundle" || !fields.Reaches(l.held, other)) {
+			other := fields.Sibling(path, name)
+			inManifest := fields.Reaches(l.asked, other)
+			if !inManifest && (name == "caBundle" || !fields.Reaches(l.held, other)) {
 				found.Insert(other)
 			}
 		}
@@ -85,7 +90,8 @@ func (m merge) dryRunWithoutAlternatives(ctx context.Context) (*unstructured.Uns
 	// Put the suspects back, one by one. One stays out if the API server refuses the object with it.
 	for path := range suspects.All() {
 		fewer := removed.Difference(fieldpath.NewSet(path.Copy()))
-		switch other, err := m.dryRunPut(ctx, fewer); {
+		other, err := m.dryRunPut(ctx, fewer)
+		switch {
 		case err == nil:
 			result = other
 			removed = fewer

@@ -27,7 +27,8 @@ func FieldsToRemove(
 
 	// An empty map that another manager has set, such as "resources", is no field any more if the
 	// manifest fills it.
-	toRemove := taken.Union(projected.Fields).Union(held).Leaves().Difference(projected.Fields).Difference(held)
+	leaves := taken.Union(projected.Fields).Union(held).Leaves()
+	toRemove := leaves.Difference(projected.Fields).Difference(held)
 	return withWholeItems(toRemove, held.Union(projected.Fields)), projected, nil
 }
 

@@ -21,8 +21,11 @@ import (
 func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []string) {
 	takenOver := change.Action == decide.Adopt && !change.KeepsContent()
 	// Only the update of a custom resource has such keys. An adoption is an update if it writes the content.
-	if change.Action != decide.Update && !takenOver ||
-		change.Live == nil || change.IsPatch() || object.IsBuiltin(change.ID.Group) {
+	isUpdate := change.Action == decide.Update || takenOver
+	if !isUpdate || change.Live == nil {
+		return nil, nil
+	}
+	if change.IsPatch() || object.IsBuiltin(change.ID.Group) {
 		return nil, nil
 	}
 

@@ -40,7 +40,8 @@ func (l leftovers) yielded(former *fieldpath.Set) *fieldpath.Set {
 	return fields.Filter(former, func(path fieldpath.Path) bool {
 		// The list item around the field if the manifest lacks that item, or else the field itself.
 		item := outermost(path, func(outer fieldpath.Path) bool {
-			return outer[len(outer)-1].FieldName == nil && !fields.Reaches(l.asked, outer)
+			isListItem := outer[len(outer)-1].FieldName == nil
+			return isListItem && !fields.Reaches(l.asked, outer)
 		})
 		return fields.Reaches(l.dropped, item) && !fields.Reaches(others, item)
 	})

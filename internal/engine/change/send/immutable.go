@@ -51,7 +51,8 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 		ignored := has(change.Live.Object) && !has(notIgnored)
 		unpatched := change.IsPatch() && !has(sent)
 		filled := change.IgnoredFields != nil && change.IgnoredFields.Has(fieldpath.MakePathOrDie("spec", name))
-		if ignored || filled || unpatched || !mayConcern(cluster.Message(err.Cause, false), name) {
+		keepsLiveValue := ignored || filled || unpatched
+		if keepsLiveValue || !mayConcern(cluster.Message(err.Cause, false), name) {
 			after[name] = before[name]
 		}
 	}
@@ -84,7 +85,7 @@ func mayConcern(refusal, field string) bool {
 // the defaults and spellings of the API server. It is nil if the object is malformed.
 func immutableSpec(content map[string]any) map[string]any {
 	var set appsv1.StatefulSet
-	if runtime.DefaultUnstructuredConverter.FromUnstructured(content, &set) != nil {
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, &set); err != nil {
 		return nil
 	}
 
@@ -111,7 +112,10 @@ func immutableSpec(content map[string]any) map[string]any {
 func immutablePVCSpecs(live, sent map[string]any) (before, after map[string]any) {
 	var was, is corev1.PersistentVolumeClaim
 	converter := runtime.DefaultUnstructuredConverter
-	if converter.FromUnstructured(live, &was) != nil || converter.FromUnstructured(sent, &is) != nil {
+	if err := converter.FromUnstructured(live, &was); err != nil {
+		return nil, nil
+	}
+	if err := converter.FromUnstructured(sent, &is); err != nil {
 		return nil, nil
 	}
 

@@ -48,8 +48,10 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	others := *change
 	others.Live = &unstructured.Unstructured{Object: map[string]any{}}
 	others.Live.SetManagedFields(slices.DeleteFunc(change.Live.GetManagedFields(), isOurs))
-	ours, err := cluster.FieldsOf(slices.DeleteFunc(change.Live.GetManagedFields(),
-		func(entry metav1.ManagedFieldsEntry) bool { return !isOurs(entry) })...)
+	ourEntries := slices.DeleteFunc(change.Live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return !isOurs(entry)
+	})
+	ours, err := cluster.FieldsOf(ourEntries...)
 	if err != nil {
 		return own, err
 	}
@@ -70,14 +72,17 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 
 	// A list stays ours although a controller has added to it, so it leaves with the manifest.
 	extended := extendedFields(change)
-	ours, own.held = ours.Union(extended), own.held.Difference(extended)
+	ours = ours.Union(extended)
+	own.held = own.held.Difference(extended)
 
 	// A null in the manifest removes a key of others, as if we had set and then dropped it.
 	nulled := nulledKeys(change, own.held)
-	ours, own.held = ours.Union(nulled), own.held.Difference(nulled)
+	ours = ours.Union(nulled)
+	own.held = own.held.Difference(nulled)
 
 	ignored := cmp.Or(change.IgnoredFields, fieldpath.NewSet())
-	own.ours, own.held = ours.Difference(ignored), own.held.Union(ignored)
+	own.ours = ours.Difference(ignored)
+	own.held = own.held.Union(ignored)
 	return own, nil
 }
 
@@ -85,8 +90,8 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 func leftoversOf(manifest, live *unstructured.Unstructured, asked, existing *fieldpath.Set, own ownership) leftovers {
 	l := leftovers{manifest: manifest.Object, live: live.Object, asked: asked, held: own.held}
 	l.dropped = fields.Filter(own.ours.Intersection(existing), l.isUnwanted)
-	l.takenOver = fields.Filter(
-		own.taken.Difference(own.ours).Difference(own.held).Intersection(existing), l.isUnwanted)
+	onlyTaken := own.taken.Difference(own.ours).Difference(own.held)
+	l.takenOver = fields.Filter(onlyTaken.Intersection(existing), l.isUnwanted)
 	l.held = l.held.Difference(l.yielded(own.former))
 
 	// Three kinds of fields are stale. First, those whose removal would take an emptied map with it.
@@ -94,11 +99,13 @@ func leftoversOf(manifest, live *unstructured.Unstructured, asked, existing *fie
 
 	// Second, the aliases from which the API server would restore a removed field.
 	managed := own.ours.Union(own.taken).Union(own.held)
-	for path := range l.dropped.Union(l.takenOver).Difference(l.held).All() {
+	removed := l.dropped.Union(l.takenOver).Difference(l.held)
+	for path := range removed.All() {
 		for _, alias := range l.aliasesOf(path) {
 			// A field with a manager is no alias, but just has the same text. The exception is the alias of the
 			// service account, which a former tool manages because the API server has filled it in for that tool.
-			if !managed.Has(alias) || own.former.Has(alias) && isAccountAlias(alias) {
+			filledInForTool := own.former.Has(alias) && isAccountAlias(alias)
+			if !managed.Has(alias) || filledInForTool {
 				l.stale.Insert(alias)
 			}
 		}
@@ -108,7 +115,8 @@ func leftoversOf(manifest, live *unstructured.Unstructured, asked, existing *fie
 	// resource, the name is only a guess, so settings that others manage stay.
 	builtin := object.IsBuiltin(live.GroupVersionKind().Group)
 	for path := range asked.All() {
-		if member := l.formerMember(path); member != nil && (builtin || !fields.Reaches(l.held, member)) {
+		member := l.formerMember(path)
+		if member != nil && (builtin || !fields.Reaches(l.held, member)) {
 			l.stale.Insert(member)
 		}
 	}
@@ -123,7 +131,9 @@ func (l leftovers) isUnwanted(path fieldpath.Path) bool {
 
 	asked, _ := fields.At(l.manifest, path)
 	was, _ := fields.At(l.live, path)
-	return (asked == nil || asked == "") && was != nil && was != ""
+	blankInManifest := asked == nil || asked == ""
+	hasLiveValue := was != nil && was != ""
+	return blankInManifest && hasLiveValue
 }
 
 // isInEmptiedMap reports whether the manifest has an empty map or list above a field. When the field
@@ -168,7 +178,8 @@ func (l leftovers) formerMember(path fieldpath.Path) fieldpath.Path {
 
 	value, _ := fields.At(l.live, path)
 	was, _ := value.(string)
-	if is, _ := fields.At(l.manifest, path); was == "" || is == was {
+	is, _ := fields.At(l.manifest, path)
+	if was == "" || is == was {
 		return nil
 	}
 
@@ -196,7 +207,8 @@ func (l leftovers) remaining(set *fieldpath.Set, result *unstructured.Unstructur
 // wrongFields returns the fields that a result of the update gets wrong: leftovers that have stayed, and emptied
 // maps and lists that have not.
 func (l leftovers) wrongFields(result *unstructured.Unstructured) *fieldpath.Set {
-	return l.remaining(l.mayOutliveApply().Difference(l.held), result).Union(l.lostEmptyValues(result))
+	stayed := l.remaining(l.mayOutliveApply().Difference(l.held), result)
+	return stayed.Union(l.lostEmptyValues(result))
 }
 
 // lostEmptyValues returns the emptied maps and lists of the manifest that a result of the update lacks.
@@ -217,7 +229,8 @@ func (l leftovers) lostEmptyValues(result *unstructured.Unstructured) *fieldpath
 func emptyLists(content map[string]any, at fieldpath.Path) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	for name, value := range content {
-		switch path := append(slices.Clip(at), fieldpath.PathElement{FieldName: &name}); v := value.(type) {
+		path := append(slices.Clip(at), fieldpath.PathElement{FieldName: &name})
+		switch v := value.(type) {
 		case map[string]any:
 			found = found.Union(emptyLists(v, path))
 		case []any:
@@ -233,7 +246,8 @@ func emptyLists(content map[string]any, at fieldpath.Path) *fieldpath.Set {
 // manifest nor another manager has a field in it.
 func (l leftovers) fieldsToOmit() *fieldpath.Set {
 	gone := fieldpath.NewSet()
-	for path := range l.dropped.Union(l.takenOver).Difference(l.held).Union(l.stale).All() {
+	removed := l.dropped.Union(l.takenOver).Difference(l.held)
+	for path := range removed.Union(l.stale).All() {
 		gone.Insert(outermost(path, func(outer fieldpath.Path) bool {
 			return !fields.Reaches(l.asked, outer) && !fields.Reaches(l.held, outer)
 		}))

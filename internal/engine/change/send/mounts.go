@@ -18,8 +18,8 @@ import (
 func KeepsMount(s *session.Access, change *decide.Change, mount loss.Mount) bool {
 	template, _ := object.PodTemplateAt(change.ID.GroupKind())
 	volumes := template + "/spec/volumes"
-	path := append(fields.PathOf(volumes),
-		fieldpath.MakePathOrDie(fieldpath.KeyByFields("name", mount.Volume), "persistentVolumeClaim")...)
+	inVolumes := fieldpath.MakePathOrDie(fieldpath.KeyByFields("name", mount.Volume), "persistentVolumeClaim")
+	path := append(fields.PathOf(volumes), inVolumes...)
 	if mount.IsTemplate() {
 		path = fields.PathOf("/spec/volumeClaimTemplates")
 	}
@@ -31,12 +31,11 @@ func KeepsMount(s *session.Access, change *decide.Change, mount loss.Mount) bool
 	// The manifest alone decides about a recreated workload, about PVC templates, and about a PVC that it has mounted
 	// before. It also overwrites a volume with the same name. For all other volumes, the field managers decide.
 	wasInManifest := change.Recorded != nil && loss.MountsIn(change.ID, change.Recorded.Planned).Cover(mount.PVC)
-	isOverwritten := slices.ContainsFunc(
-		jsonvalue.Expand(change.Object.Object, volumes+"/*/name"),
-		func(pointer string) bool {
-			name, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
-			return name == mount.Volume
-		})
+	namePointers := jsonvalue.Expand(change.Object.Object, volumes+"/*/name")
+	isOverwritten := slices.ContainsFunc(namePointers, func(pointer string) bool {
+		name, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
+		return name == mount.Volume
+	})
 	if change.Action == decide.Recreate || mount.IsTemplate() || wasInManifest || isOverwritten {
 		return false
 	}

@@ -34,9 +34,14 @@ func ExistedBefore(s *session.Access, by Author, change *decide.Change) bool {
 	}
 
 	// An earlier adoption is noted on the object or in the record. Otherwise, this change has to be the adoption.
-	return s.OwnerLabels().IsAdopted(change.Live) || change.Recorded != nil && change.Recorded.Adopted ||
-		change.Action == decide.Adopt && !IsHandedOver(s, change) &&
-			!observe.BelongsToRelease(s, change.Live, by.Record)
+	recordedAsAdopted := change.Recorded != nil && change.Recorded.Adopted
+	if s.OwnerLabels().IsAdopted(change.Live) || recordedAsAdopted {
+		return true
+	}
+	if change.Action != decide.Adopt {
+		return false
+	}
+	return !IsHandedOver(s, change) && !observe.BelongsToRelease(s, change.Live, by.Record)
 }
 
 // IsHandedOver reports whether a live object comes from a component that was replaced. If that
@@ -48,8 +53,8 @@ func IsHandedOver(s *session.Access, change *decide.Change) bool {
 // keepDigest gives an outgoing object the digest of the live one, if another value would restart pods. The
 // record has the true digest; see [record.AppliedDigest].
 func keepDigest(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
-	if digest := s.OwnerLabels().DigestOf(change.Live); digest != "" &&
-		operators.CopiesAnnotationsToPods(change.ID.GroupKind()) {
+	digest := s.OwnerLabels().DigestOf(change.Live)
+	if digest != "" && operators.CopiesAnnotationsToPods(change.ID.GroupKind()) {
 		s.OwnerLabels().SetDigest(obj, digest)
 	}
 }
@@ -60,14 +65,16 @@ func keepDigest(s *session.Access, change *decide.Change, obj *unstructured.Unst
 func SetOnlyOwnerLabels(
 	ctx context.Context, s *session.Access, by Author, change *decide.Change, mode cluster.Mode,
 ) (*unstructured.Unstructured, error) {
-	labelled := s.OwnerLabels().Put(&component.Want{
+	empty := &component.Want{
 		Object: &unstructured.Unstructured{Object: map[string]any{}},
 		Digest: change.Digest,
-	}, by.Owner)
+	}
+	labelled := s.OwnerLabels().Put(empty, by.Owner)
 	if ExistedBefore(s, by, change) {
 		s.OwnerLabels().Adopt(labelled)
 	}
 
-	return s.Cluster.SetMetadata(ctx, change.Type, change.Live,
-		display.AnyMap(labelled.GetLabels()), display.AnyMap(labelled.GetAnnotations()), mode)
+	labels := display.AnyMap(labelled.GetLabels())
+	annotations := display.AnyMap(labelled.GetAnnotations())
+	return s.Cluster.SetMetadata(ctx, change.Type, change.Live, labels, annotations, mode)
 }

@@ -21,7 +21,8 @@ func dropRepeats(change *decide.Change, refusal string) (dropped bool) {
 	}
 
 	// Start from the manifest with all its items. So the lists from earlier refusals have to be selected again.
-	want, known := *change.AsPlanned(), change.Repeated.Lists()
+	want := *change.AsPlanned()
+	known := change.Repeated.Lists()
 	want.Repeated = jsonvalue.RepeatsIn(want.Object.Object, func(list string) bool {
 		refused := cluster.RefusesDuplicates(refusal, list) && !ignoresByIndex(want.Ignored, list)
 		return refused || slices.Contains(known, list)
@@ -38,8 +39,8 @@ func dropRepeats(change *decide.Change, refusal string) (dropped bool) {
 
 // mayRepeat reports whether a manifest has repeated items that [dropRepeats] might remove. It needs no schema.
 func mayRepeat(change *decide.Change) bool {
-	return isSentByApply(change) &&
-		len(jsonvalue.RepeatsIn(change.Object.Object, func(string) bool { return true })) > 0
+	anyList := func(string) bool { return true }
+	return isSentByApply(change) && len(jsonvalue.RepeatsIn(change.Object.Object, anyList)) > 0
 }
 
 // isSentByApply reports whether an object is created and updated with server-side apply. Other requests accept
@@ -54,12 +55,11 @@ func isSentByApply(change *decide.Change) bool {
 // items, it would hide the changes of another one.
 func ignoresByIndex(patterns []string, list string) bool {
 	tokens := strings.Split(list, "/")
+	matches := func(part, token string) bool { return part == "*" || part == token }
 	return slices.ContainsFunc(patterns, func(pattern string) bool {
 		parts := strings.Split(pattern, "/")
 		// The pattern leads into the list, and has something else than * in the place of the index.
-		return len(parts) > len(tokens) && parts[len(tokens)] != "*" &&
-			slices.EqualFunc(parts[:len(tokens)], tokens, func(part, token string) bool {
-				return part == "*" || part == token
-			})
+		hasIndex := len(parts) > len(tokens) && parts[len(tokens)] != "*"
+		return hasIndex && slices.EqualFunc(parts[:len(tokens)], tokens, matches)
 	})
 }

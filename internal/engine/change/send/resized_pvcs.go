@@ -57,7 +57,8 @@ func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) 
 		// For a PVC of no resized template, asked is nil, and so the sizes count as equal.
 		size := sizeOf(live.Object)
 		asked := sizeOf(resized[templateName(live.GetName(), change.ID.Name)])
-		if order := object.CompareSizes(asked, size); order != 0 && live.GetDeletionTimestamp() == nil {
+		order := object.CompareSizes(asked, size)
+		if order != 0 && live.GetDeletionTimestamp() == nil {
 			class, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
 			pvcs = append(pvcs, ResizedPVC{
 				ID:     object.IDOf(live),
@@ -90,17 +91,21 @@ func (c ResizedPVC) Enlarge(ctx context.Context, s *session.Access, mode cluster
 		return nil
 	}
 
-	_, err := s.Cluster.AsManager(object.AnnotationPrefix+"/claims").Merge(ctx, c.served, c.live, map[string]any{
+	newSize := map[string]any{
 		"metadata": map[string]any{"uid": c.live.GetUID()},
 		"spec":     map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": c.Asked}}},
-	}, mode)
-	if reason := cluster.ReasonOf(err); err == nil || reason != cluster.Denied && reason != cluster.Invalid {
+	}
+	_, err := s.Cluster.AsManager(object.AnnotationPrefix+"/claims").Merge(ctx, c.served, c.live, newSize, mode)
+	reason := cluster.ReasonOf(err)
+	refused := reason == cluster.Denied || reason == cluster.Invalid
+	if err == nil || !refused {
 		return err
 	}
 
 	// The API server has refused the request. Which advice helps depends on whether the PVC is bound.
 	advice := "Only a bound PVC can grow. Wait until it is bound, or revert the size in the StatefulSet."
-	if phase, _, _ := unstructured.NestedString(c.live.Object, "status", "phase"); phase == string(corev1.ClaimBound) {
+	phase, _, _ := unstructured.NestedString(c.live.Object, "status", "phase")
+	if phase == string(corev1.ClaimBound) {
 		advice = fmt.Sprintf(
 			"Its storage class %q must have allowVolumeExpansion: true, and quotas must allow the size. "+
 				"Otherwise, revert the size in the StatefulSet.", c.Class)

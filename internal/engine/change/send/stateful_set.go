@@ -51,7 +51,8 @@ func sizeOf(pvc map[string]any) any {
 func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 	update := *change
 	want := *change.Want
-	want.Object, want.Digest = want.Object.DeepCopy(), s.OwnerLabels().DigestOf(change.Live)
+	want.Object = want.Object.DeepCopy()
+	want.Digest = s.OwnerLabels().DigestOf(change.Live)
 	update.Want = &want
 	update.Action = decide.Update
 	return &update
@@ -66,7 +67,8 @@ func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 
 	// Pods that are still terminating count, or whenScaled: Delete would take their PVCs.
 	pods, _, _ := unstructured.NestedInt64(change.Live.Object, "status", "replicas")
-	if live := max(replicasOf(change.Live.Object), pods); wantedReplicas(change) > live {
+	live := max(replicasOf(change.Live.Object), pods)
+	if wantedReplicas(change) > live {
 		jsonvalue.PutValueAt(update.Object.Object, object.Replicas, live)
 	}
 	return update

@@ -73,7 +73,8 @@ func retainPVCs(s *session.Access, change *decide.Change, obj *unstructured.Unst
 // restoreAfterStop gives an object the values from before the stop. It keeps the annotations of the stop until
 // [GiveBack], so that a later update does not reset these values if the apply is interrupted in between.
 func restoreAfterStop(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
-	if field, value, decided := change.Resumes(before); !decided {
+	field, value, decided := change.Resumes(before)
+	if !decided {
 		jsonvalue.PutValueAt(obj.Object, field.Pointer, value)
 		// There is no value to restore, or it was the default, which the API server sets again.
 		if value == nil {

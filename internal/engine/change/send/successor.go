@@ -36,9 +36,8 @@ func Successor(
 	object.DropServerFields(next)
 	s.OwnerLabels().SetDigest(next, change.Digest)
 	next.SetUID(updated.GetUID())
-	next.SetManagedFields(slices.DeleteFunc(updated.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Subresource == "status"
-	}))
+	isOfStatus := func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource == "status" }
+	next.SetManagedFields(slices.DeleteFunc(updated.GetManagedFields(), isOfStatus))
 	return next
 }
 
@@ -110,9 +109,10 @@ func returnedManagers(former, live []metav1.ManagedFieldsEntry) ([]metav1.Manage
 		fields = fields.Difference(taken)
 
 		// A former manager that has written since the create already has an entry, which gets both sets.
-		if at := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool {
+		at := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool {
 			return cluster.IsSameManager(e, entry)
-		}); at >= 0 {
+		})
+		if at >= 0 {
 			since, err := cluster.FieldsOf(entries[at])
 			if err != nil {
 				return nil, err

@@ -78,7 +78,8 @@ func ConvertBySchema(ctx context.Context, s *session.Access, change *decide.Chan
 // remedies, because one refusal can name wrong types and duplicates.
 func adapt(s *session.Access, change *decide.Change, refusal string) bool {
 	converted := Convert(s, change, refusal)
-	return dropRepeats(change, refusal) || converted
+	dropped := dropRepeats(change, refusal)
+	return converted || dropped
 }
 
 // conversionAttempts leaves room for a refusal by server-side apply, and then one by validation.

@@ -87,6 +87,7 @@ func apiServiceOf(gv schema.GroupVersion) object.ID {
 func (g Safeguard) discover(
 	ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern,
 ) ([]object.Type, error) {
+	// Find out whether discovery is needed, and what an error should say that the provider cannot check.
 	question := "other custom resources of the kinds in additional_managed_types exist"
 	namespace := slices.IndexFunc(roots, cascadeRoot.isNamespace)
 	service := slices.IndexFunc(roots, cascadeRoot.isAPIService)
@@ -100,10 +101,9 @@ func (g Safeguard) discover(
 		return nil, nil
 	}
 
-	// A Namespace can contain objects of any group.
 	selected := func(gv schema.GroupVersion) bool {
 		if namespace >= 0 {
-			return true
+			return true // A Namespace can contain objects of any group.
 		}
 		isServedByRoot := slices.Contains(roots, cascadeRoot{id: apiServiceOf(gv)})
 		matchesGroup := func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) }
@@ -140,6 +140,7 @@ func (g Safeguard) typesOf(ctx context.Context, root cascadeRoot, discovered []o
 		case root.isAPIService():
 			return apiServiceOf(served.GVK.GroupVersion()) != root.id
 		}
+		// The root is an additional managed type, whose ID is only a kind.
 		return served.GVK.GroupKind() != root.id.GroupKind()
 	}), nil
 }
@@ -152,7 +153,8 @@ func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Ty
 	s := g.access
 
 	if root.stays {
-		// Its owner does not matter, so the download of its schemas can be saved.
+		// The owner of a CRD that stays does not matter, so discovery can save the download of its schemas.
+		// Discovery also accepts similar names, so only an exact match counts. Otherwise, the CRD is read after all.
 		name := schema.ParseGroupResource(root.id.Name)
 		served, err := s.ProviderCluster().Catalog.TypeOf(ctx, name)
 		if err == nil && served.Resource.GroupResource() == name {
@@ -166,7 +168,7 @@ func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Ty
 	}
 	liveCRD, err := s.Get(ctx, crdType, root.id)
 	if err != nil || liveCRD == nil {
-		return nil, err
+		return nil, err // A CRD that is gone has no instances.
 	}
 	if !root.stays {
 		// A CRD that has lost the component's ownership label is not deleted, so its instances are safe.

@@ -75,12 +75,14 @@ func (g Safeguard) Preview(
 	crds := record.CRDsAmong(removals)
 	for _, change := range changes {
 		for _, in := range crds.CascadeRootsOf(change.ID) {
+			// An object that the component only patches, shares or waits for may still be removed by its owner.
 			if !change.IsOwnedByOthers() {
 				ownByRoot[in] = append(ownByRoot[in], change.Key)
 			}
 		}
 	}
 
+	// An APIService in use fails the plan, too: only the warnings about Namespaces and CRDs list obstacles.
 	refusesPlan := func(scan scanResult) bool {
 		blocked := len(scan.byOutcome[blocks]) > 0
 		hasOwnObjects := len(ownByRoot[scan.id]) > 0
@@ -109,12 +111,14 @@ func (g Safeguard) Preview(
 // PreviewDeletion is [Safeguard.CheckDestroy] for a plan, as far as the cluster answers. It never fails: the deletion
 // checks again, reports the errors, and refuses what the plan could not name.
 func (g Safeguard) PreviewDeletion(ctx context.Context, removals []*record.Removal) Impact {
+	// A provider that only renders components has no cluster.
 	if g.skipSafeguards || g.access.Cluster == nil {
 		return Impact{}
 	}
 
 	g.bestEffort = true
 	g.AddRemovals(removals)
+	// The plan has no warning about the objects of an APIService.
 	namespacesAndCRDs := slices.DeleteFunc(deletedRoots(removals), cascadeRoot.isAPIService)
 	results, _ := g.survey(ctx, namespacesAndCRDs, nil)
 
@@ -151,6 +155,7 @@ func contentOf(results []scanResult) map[object.ID]Content {
 			Obstacles: scan.names(scan.byOutcome[blocks]),
 			Deferred:  scan.names(scan.byOutcome[deferred]),
 		}
+
 		for _, o := range scan.byOutcome[namedLoss] {
 			cascaded := CascadedObject{Data: loss.Data{ID: o.id}, Name: scan.nameOf(o), Writers: o.writers}
 			if o.id.GroupKind() == object.PVCKind {
@@ -161,6 +166,7 @@ func contentOf(results []scanResult) map[object.ID]Content {
 			}
 			content.NamedLosses = append(content.NamedLosses, cascaded)
 		}
+
 		slices.SortFunc(content.NamedLosses, func(a, b CascadedObject) int { return a.ID.Compare(b.ID) })
 		all[scan.id] = content
 	}

@@ -47,6 +47,7 @@ func (g Safeguard) occupantOf(
 	}
 	o.approved = cluster.IsNamedLoss(ctx, o.id, o.UID)
 	o.own = g.deletedByPeers.Has(o.id)
+
 	if item := g.deleted[o.id]; item != nil {
 		// The name is not enough: the component does not delete an object that has got another owner.
 		o.own, err = record.Owns(ctx, g.access, g.owner, item, o)
@@ -61,6 +62,7 @@ func (g Safeguard) occupantOf(
 	var nonControllers []string
 	for _, entry := range o.ManagedFields {
 		if entry.Subresource != "" {
+			// Writing the status or the scale does not make a manager an author of the object.
 			continue
 		}
 		o.writers = append(o.writers, entry.Manager)
@@ -86,14 +88,16 @@ func (g Safeguard) occupantOf(
 // isDeployed reports whether labels show that an object belongs to a component, or is the record of a component or
 // of a Helm release.
 func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
+	// Records come first, because they count without an ownership label.
 	switch {
 	case record.HasLabels(o.Labels), o.Labels["owner"] == "helm":
 		return true, nil
 	case g.access.OwnerLabels().OwnerOf(o).Hash == "":
+		// The object has no ownership label.
 		return false, nil
 	case len(o.OwnerReferences) > 0 && o.id.GroupKind() != object.PVCKind:
 		// Many operators copy ownership labels to all children. Their owners protect them, so they are not worth
-		// a request each.
+		// a request each. A PVC holds data, so it always gets the exact check below.
 		return !record.IsOwnerLabelSetByController(g.access, o), nil
 	}
 

@@ -41,6 +41,7 @@ func (g Safeguard) checkOrphansInRecreated(
 		return nil
 	}
 
+	// Ask as if the recreated objects were deleted, and as if those that a prune would keep were orphaned.
 	removals := slices.DeleteFunc(slices.Clone(leaving), func(removal *record.Removal) bool { return !removal.Orphan })
 	for _, change := range changes {
 		switch {

@@ -63,6 +63,7 @@ func (graph *ownerGraph) add(in scope, occupants []*occupant) {
 	}
 }
 
+// fateOf returns the fate of an object. It notes for later checks which objects follow the component's deletions.
 func (graph *ownerGraph) fateOf(o *occupant) fate {
 	if _, known := graph.fates[o]; !known {
 		graph.fates[o] = stays // Owner references can form a cycle.
@@ -103,6 +104,7 @@ func (graph *ownerGraph) fateOfOwner(child *occupant, ref metav1.OwnerReference)
 		if owner := graph.objects[id]; owner != nil && owner.UID == ref.UID {
 			return graph.fateOf(owner)
 		}
+		// The graph lacks the owner, but the component deletes an object with its name, or has already done so.
 		if graph.isDeleted(id) {
 			return follows
 		}
@@ -148,7 +150,8 @@ func possibleOwners(child *occupant, ref metav1.OwnerReference) []object.ID {
 	}
 }
 
-// fateOfSources returns the fate of a by-product, which is that of the source that exists.
+// fateOfSources returns the fate of an object that an operator has created for another one, such as the HelmChart
+// for a HelmRelease. Its name can fit several such sources. The first one that exists or is deleted counts.
 func (graph *ownerGraph) fateOfSources(candidates []object.ID) fate {
 	for _, id := range candidates {
 		if source := graph.objects[id]; source != nil {

@@ -38,8 +38,8 @@ func (g Safeguard) refuse(ctx context.Context, results []scanResult) error {
 
 // unapproved returns the objects that the approved plan should have named, and has not.
 func (g Safeguard) unapproved(ctx context.Context, scan scanResult) []*occupant {
-	// Terraform passes the approved plan only to the deletion of a whole component. A Namespace or a CRD that the
-	// plan has not named stays, so it takes nothing along.
+	// Terraform passes the approved plan only to the deletion of a whole component. Nothing is taken along by a type
+	// that stays in the cluster. A Namespace or a CRD that the plan has not named stays, too.
 	if !g.wholeComponent || scan.stays || !cluster.IsNamedLoss(ctx, scan.id, "") {
 		return nil
 	}
@@ -93,9 +93,10 @@ func (g Safeguard) progressNote() string {
 }
 
 // explainReadError returns the error about a check that was not possible, because objects could not be
-// listed.
+// listed. question completes the sentence "The provider cannot check whether".
 func (g Safeguard) explainReadError(question string, err error) error {
-	_, advised := errors.AsType[*cluster.UnreadableOwnersError](err)
+	// A kind that owns PVCs cannot be read. That error comes with advice of its own.
+	_, hasOwnAdvice := errors.AsType[*cluster.UnreadableOwnersError](err)
 	reason := cluster.ReasonOf(err)
 	noConnection := reason == cluster.Unreachable || reason == cluster.Unauthorized
 	interrupted := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
@@ -103,10 +104,11 @@ func (g Safeguard) explainReadError(question string, err error) error {
 	case reason == cluster.Forbidden:
 		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s",
 			question, err, g.progressNote(), skipAdvice)
-	case noConnection, cluster.IsConversionFailure(err), interrupted, advised:
+	case noConnection, cluster.IsConversionFailure(err), interrupted, hasOwnAdvice:
 		// These are reported as anywhere else, without the advice to skip the safeguards.
 		return g.access.ConnectionError(err)
 	case cluster.IsUndiscovered(err):
+		// An aggregated API server does not answer, so its kinds are unknown.
 		return g.cannotCheck(question, err, "Repair that API server, or delete its APIService.")
 	}
 	return g.cannotCheck(question, err, "Run the same command again when the API server can list the objects.")

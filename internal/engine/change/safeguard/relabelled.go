@@ -27,6 +27,7 @@ func Relabelled(
 	live observe.LiveObjects,
 ) (warnings []fault.Warning, _ error) {
 	// Read by name what should be deleted, but was not found by its label. It is either gone or relabelled.
+	// An orphan stays anyway, and a purged object or an expired Job is expected to be gone.
 	readUnlisted := func(ctx context.Context, removal *record.Removal) (*unstructured.Unstructured, error) {
 		if removal.Orphan || removal.Item.MayBeAbsent() || live[removal.Item.ID] != nil {
 			return nil, nil
@@ -41,7 +42,7 @@ func Relabelled(
 	var relabelled, restored []string
 	for i, obj := range found {
 		if obj == nil {
-			continue
+			continue // It is gone, or did not have to be read.
 		}
 		switch has := s.OwnerLabels().OwnerOf(obj); {
 		case has.Hash == owner.Hash:

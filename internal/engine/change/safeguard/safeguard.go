@@ -38,7 +38,8 @@ type Safeguard struct {
 	deleted map[object.ID]*record.Item
 	// deletedByPeers are objects that other components of the run delete. Only a warning may rely on that.
 	deletedByPeers sets.Set[object.ID]
-	// following keeps [ownerGraph.following] from one check to the next.
+	// following has the UIDs of the objects that are deleted by the component, or together with one of its objects.
+	// It keeps [ownerGraph.following] from one check to the next.
 	following *session.Map[types.UID, bool]
 	// requests limits the concurrent requests of all checks. It has an entry for each running one.
 	requests chan struct{}
@@ -52,9 +53,9 @@ type Safeguard struct {
 	wholeComponent bool
 	// checkpoint says when the check runs.
 	checkpoint checkpoint
-	// resumed reports whether an earlier run has begun the deletion.
+	// resumed reports whether an earlier run has begun the deletion of the whole component.
 	resumed bool
-	// bestEffort means that a survey only serves the warnings of a plan. It gives up on a slow request, and can
+	// bestEffort means that a check only serves the warnings of a plan. It gives up on a slow request, and can
 	// leave out kinds; see [Safeguard.toleratesReadError].
 	bestEffort bool
 
@@ -152,6 +153,7 @@ func (g Safeguard) StaysInCluster(removal *record.Removal) bool {
 // deletion, and again right before the deletion of a type or Namespace. Before it refuses, it waits for
 // custom resources that are terminating. So a plan calls [Safeguard.Preview] instead.
 func (g Safeguard) Check(ctx context.Context, removals []*record.Removal) error {
+	// skip_safeguards gives up the objects of others, but not those that the component itself is told to keep.
 	if g.skipSafeguards {
 		return g.checkOrphans(ctx, removals)
 	}
@@ -200,7 +202,7 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change,
 		return err
 	}
 
-	// Nothing would wait for a terminating custom resource, so it blocks.
+	// A deletion would wait for a terminating custom resource. A recreation does not, so it blocks.
 	for _, scan := range results {
 		scan.byOutcome[blocks] = append(scan.byOutcome[blocks], scan.byOutcome[awaited]...)
 	}
@@ -234,6 +236,7 @@ func (g Safeguard) TerminatingInstances(ctx context.Context, removals []*record.
 		return !object.BringsTypes(r.Item.ID)
 	})
 	results, err := g.survey(ctx, deletedRoots(removals), g.managedTypes)
+
 	found := Terminating{}
 	for _, scan := range results {
 		for _, o := range scan.byOutcome[awaited] {
@@ -241,6 +244,7 @@ func (g Safeguard) TerminatingInstances(ctx context.Context, removals []*record.
 		}
 	}
 
+	// A type that stays in the cluster is an additional managed type. Only CheckDestroy refuses because of those.
 	isBlocked := func(scan scanResult) bool { return !scan.stays && len(scan.byOutcome[blocks]) > 0 }
 	if err == nil && len(found) == 0 && slices.ContainsFunc(results, isBlocked) {
 		// Check reads again before it refuses. The lists are not simultaneous, so a Flux HelmChart may only

@@ -44,8 +44,9 @@ type listing struct {
 	failed bool
 }
 
-// survey reads and judges the objects in roots, and those of the types that match the patterns. After an error, it
-// also returns the results for what it has read.
+// survey reads and judges the objects that the deletion of roots would take along. These are Namespaces, CRDs and
+// APIServices. It also judges the instances of the kinds that match the patterns of additional_managed_types.
+// After an error, it also returns the results for what it has read.
 func (g Safeguard) survey(
 	ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern,
 ) ([]scanResult, error) {
@@ -67,6 +68,8 @@ func (g Safeguard) survey(
 	// Read all roots before any object is judged, because its owners can be in another one.
 	readRoot := func(ctx context.Context, root cascadeRoot) ([]listing, error) { return g.read(ctx, root, discovered) }
 	listings, err := parallel.Map(ctx, g.access.Options.Workers, roots, readRoot)
+
+	// Even after an error, the plan of a deletion names what could be read.
 	r := g.newRule(discovered)
 	occupants := map[cascadeRoot][]*occupant{}
 	unlisted := map[cascadeRoot][]schema.GroupKind{}
@@ -88,7 +91,8 @@ func (g Safeguard) survey(
 		err = g.findUnnamedPVCs(ctx, r, occupants)
 	}
 
-	// Assume a finalizer at first. Only if that puts off a decision is it worth the requests to find out.
+	// A controller's finalizer on a deleted object may yet remove what blocks, so the first check can defer a decision.
+	// Assume such a finalizer at first. Only if that defers a decision is it worth the requests to find out.
 	r.finalizing = err == nil && g.checkpoint == firstCheck
 	hasDeferred := func(scan scanResult) bool { return len(scan.byOutcome[deferred]) > 0 }
 	if slices.ContainsFunc(r.results(roots, occupants), hasDeferred) {
@@ -102,6 +106,7 @@ func (g Safeguard) survey(
 	return results, err
 }
 
+// newRule returns the rule for one survey. It knows the scopes of the discovered types, but no objects yet.
 func (g Safeguard) newRule(discovered []object.Type) rule {
 	r := rule{
 		ownerGraph:     g.newOwnerGraph(),
@@ -134,7 +139,8 @@ func (r rule) results(roots []cascadeRoot, occupants map[cascadeRoot][]*occupant
 	return results
 }
 
-// acquire waits until the safeguard may send another request. Call done after the answer.
+// acquire waits until the safeguard may send another request. Call done after the answer. A request that only serves
+// the warnings of a plan also gets a timeout, so that a slow kind does not hold up the plan.
 func (g Safeguard) acquire(ctx context.Context) (_ context.Context, done func()) {
 	g.requests <- struct{}{}
 	if !g.bestEffort {

@@ -77,6 +77,8 @@ func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanR
 		terminating = terminatingIn(results)
 		refusal = g.refuse(ctx, results)
 		remaining := deadline.Sub(g.access.Now())
+
+		// The cases with nothing to wait for come first, so that they cannot end in an error about the deadline.
 		switch {
 		case refusal == nil, len(terminating) == 0 && !waited:
 			// Nothing blocks, or neither this survey nor the previous one has found anything to wait for.
@@ -86,6 +88,7 @@ func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanR
 		case remaining <= 0:
 			return errors.Join(refusal, overdue())
 		case !waited:
+			// The wait begins, so tell the user once.
 			g.sink.Emit(ctx, progress.Waiting("for the deletion of %s", terminating))
 		}
 

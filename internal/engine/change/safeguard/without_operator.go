@@ -48,7 +48,7 @@ func (g Safeguard) withoutOperator(
 			continue
 		}
 
-		// A managed type has a result of its own, besides that of its CRD.
+		// A kind from additional_managed_types can have two results: its own, and that of its CRD. Report it once.
 		kind := remaining[0].id.GroupKind()
 		if scan.isManagedType() || !component.MatchesAny(g.managedTypes, kind) {
 			all = append(all, WithoutOperator{
@@ -73,7 +73,7 @@ func (g Safeguard) abandonedCRDs(removals []*record.Removal, changes []*decide.C
 		return nil
 	}
 
-	// Collect all objects that stay, and pick the CRDs at the end.
+	// Collect all objects that stay, and pick the CRDs at the end. A patch that leaves has never owned its CRD.
 	for _, removal := range removals {
 		if removal.Orphan && !removal.Item.IsPatch {
 			roots = append(roots, cascadeRoot{id: removal.Item.ID, stays: true})
@@ -85,7 +85,7 @@ func (g Safeguard) abandonedCRDs(removals []*record.Removal, changes []*decide.C
 			roots = append(roots, cascadeRoot{id: change.ID, stays: true})
 		}
 	}
-	return slices.DeleteFunc(roots, func(h cascadeRoot) bool { return !h.is(crd.Kind) })
+	return slices.DeleteFunc(roots, func(root cascadeRoot) bool { return !root.is(crd.Kind) })
 }
 
 // deletedByOthers returns the objects that the other components of the run delete, as far as they are planned.

@@ -64,12 +64,12 @@ const targetAdvice = "Apply that change first, with terraform apply -target=ADDR
 // too, so it is only a warning. It is silent if the cluster does not answer: the deletion checks again.
 func WarnOfDependents(ctx context.Context, s *session.Access, id component.Identity) []fault.Warning {
 	if s.Cluster == nil {
-		return nil
+		return nil // The provider only renders components.
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
 	defer cancel()
-	_, headers, _ := dependentsInSight(ctx, s, id)
+	_, headers, _ := readableHeaders(ctx, s, id)
 	var names []string
 	for _, header := range notBeingDeleted(dependents(id, headers)) {
 		names = append(names, header.String())
@@ -91,7 +91,8 @@ func WarnOfDependents(ctx context.Context, s *session.Access, id component.Ident
 }
 
 // AwaitDependents waits until no component depends on the one that is to be deleted. It returns an
-// error if a dependent remains that nobody deletes. It calls pending before it waits.
+// error if a dependent remains that nobody deletes, or that outlasts the deadline. Before it waits, it calls pending
+// with the names of the dependents.
 //
 // A deletion waits for dependents that are being deleted. For other dependents, it waits ten
 // seconds, because Terraform starts all deletions of a run at about the same time. Without
@@ -100,7 +101,7 @@ func WarnOfDependents(ctx context.Context, s *session.Access, id component.Ident
 func AwaitDependents(
 	ctx context.Context, s *session.Access, id component.Identity, deadline time.Time, pending func(names string) error,
 ) error {
-	scope, headers, err := dependentsInSight(ctx, s, id)
+	scope, headers, err := readableHeaders(ctx, s, id)
 	remaining := dependents(id, headers)
 	if err != nil || len(remaining) == 0 {
 		return err
@@ -146,7 +147,8 @@ func awaitDeletions(
 		err = await(deadline, someStay)
 	}
 
-	// Only a lost login and an interruption are errors here. After a timeout, the caller names what remains.
+	// Only a lost login and an interruption are errors here. After the deadline, or the limit of the timeouts block,
+	// the caller names what remains.
 	if cluster.IsLoggedOut(err) {
 		return remaining, s.ConnectionError(err)
 	}
@@ -161,9 +163,9 @@ func awaitDeletions(
 const usersTimeout = 10 * time.Minute
 
 // AwaitUsers waits until no component uses a blueprint that is to be deleted. It returns an error
-// if a user remains.
+// if a user remains. A blueprint is a stored source that components refer to.
 func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) ([]fault.Warning, error) {
-	scope, headers, err := dependentsInSight(ctx, s, id)
+	scope, headers, err := readableHeaders(ctx, s, id)
 	remaining := record.UsersOfBlueprint(id, headers)
 	if err != nil {
 		return nil, err
@@ -192,9 +194,9 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 			"If the blueprint is replaced, set create_before_destroy. Nothing was deleted.", record.Names(remaining))
 }
 
-// dependentsInSight returns the headers of all records in the cluster. Without permission for
-// that, it returns those in the namespace of the component, with that namespace as scope.
-func dependentsInSight(
+// readableHeaders returns the headers of all records in the cluster, which give each component's phase and
+// dependencies. Without permission for that, it returns those in the namespace of id, with that namespace as scope.
+func readableHeaders(
 	ctx context.Context, s *session.Access, id component.Identity,
 ) (scope string, headers []record.Header, err error) {
 	headers, err = record.Headers(ctx, s.ProviderCluster(), "")

@@ -10,6 +10,7 @@ import (
 // last apply, because a mistaken deletion cannot be undone. A policy of the object itself takes
 // precedence.
 func UnderPolicy(item record.Item, c component.DeletePolicy) record.Item {
+	// The item already has the policy of the last apply. DeleteExplicit means that an annotation has set it.
 	if !item.DeleteExplicit && c == component.DeleteOrphan {
 		item.DeletePolicy = c
 	}

@@ -13,7 +13,8 @@ import (
 // data, such as whenScaled of a StatefulSet. A plan cannot use a dry run for that: the answer could change before
 // Terraform plans again, and approve what nobody has seen.
 func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
-	// The update policy decides which live values disappear if the manifest does not set them.
+	// The update policy decides which live values disappear if the manifest does not set them. With replace, all do.
+	// For ssa-override and ssa-merge, the snapshot has worked that out from the field managers.
 	var dropped []loss.Field
 	switch policy := want.Policies.Update; {
 	case policy == component.UpdateReplace:
@@ -39,12 +40,14 @@ func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
 		}
 	}
 	if want.Stopped {
+		// A stop scales to zero, which must not delete the PVCs.
 		after[loss.WhenScaled] = loss.Retain
 	}
 	return after
 }
 
-// RulesRestored returns the rules of an object after its patch is taken back.
+// RulesRestored returns the rules of an object after its patch is taken back. live.Former has the values from before
+// the patch.
 func RulesRestored(live loss.Snapshot) loss.Rules {
 	after := loss.Rules{}
 	maps.Copy(after, live.Rules)

@@ -18,10 +18,12 @@ func NeedsWait(c component.Component, change *Change) bool {
 		return false
 	}
 
+	// These need the wait even with wait = "Applied". RunsOnce is set for hooks.
 	isPurged := change.Policies.PurgeOrder != nil
 	if object.BringsTypes(change.ID) || isPurged || change.Policies.StatusHints.RunsOnce {
 		return true
 	}
-	// In a stopped component, the wait for a stopped workload is the wait for its pods to end.
+
+	// In a stopped component, the apply waits only for the workloads that it stops, until their pods have ended.
 	return c.Wait != component.WaitApplied && (!c.Stopped || change.Stopped)
 }

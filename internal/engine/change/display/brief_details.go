@@ -17,8 +17,9 @@ func BriefDetails(c overview.Change) string {
 		case slices.Contains(c.Staying, key):
 			lines = append(lines, overview.StayingLine(key))
 		case c.Before[key] != "" && c.After[key] != "" && !c.Unknown[key]:
+			// The object is neither new nor deleted, and both sides are known. Keep the changes of CRD schemas, and
+			// those of long texts if their values may be printed. The plan's objects have only digests of both.
 			privacy := c.Privacy(key)
-			// Keep the changes of schemas, and those of long texts if their values may be printed.
 			changes := fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole)
 			elided := slices.DeleteFunc(changes, func(change diff.Change) bool {
 				if _, isSchema := c.SchemaAt(key, change.Path.String()); isSchema {

@@ -29,8 +29,8 @@ func RewrittenResources(before, after string) []string {
 // IsSameQuantity reports whether two texts are the same quantity, such as "1000m" and "1".
 func IsSameQuantity(a, b string) bool {
 	one, err := resource.ParseQuantity(a)
-	other, invalid := resource.ParseQuantity(b)
-	return err == nil && invalid == nil && one.Cmp(other) == 0
+	other, otherErr := resource.ParseQuantity(b)
+	return err == nil && otherErr == nil && one.Cmp(other) == 0
 }
 
 // PendingChanges returns a line for each object that an apply would change, with lines about its

@@ -28,10 +28,10 @@ func Limit(found [][]string) []string {
 			return append(lines, fmt.Sprintf(" and %d more %s", more, phrase.Plural(more, "object", "objects")))
 		}
 
-		fields := block[1:]
+		aboutFields := block[1:]
 		lines = append(lines, block[0])
-		lines = append(lines, fields[:min(linesOfObject, len(fields))]...)
-		if more := len(fields) - linesOfObject; more > 0 {
+		lines = append(lines, aboutFields[:min(linesOfObject, len(aboutFields))]...)
+		if more := len(aboutFields) - linesOfObject; more > 0 {
 			lines = append(lines, fmt.Sprintf("     and %d more %s", more, phrase.Plural(more, "field", "fields")))
 		}
 	}
@@ -44,7 +44,8 @@ func Differences(before, after any, privacy diff.Privacy) []string {
 	return warningLines("", changes, privacy)
 }
 
-// warningLines returns a line for each change below a path. The order of named items does not count.
+// warningLines returns a line for each change below a path. The order of named items does not count. If privacy
+// forbids all values, a line only says how its field changes.
 func warningLines(below string, changes []diff.Change, privacy diff.Privacy) []string {
 	var lines []string
 	for _, c := range changes {
@@ -63,7 +64,8 @@ func warningLines(below string, changes []diff.Change, privacy diff.Privacy) []s
 }
 
 // withoutHiddenContext reduces a file with a secret to its changed lines. A warning would otherwise print the
-// beginning of the file, although such a text shows no unchanged lines.
+// beginning of the file, which may have a second secret that no search recognises. A file that is added or removed
+// has no unchanged lines.
 func withoutHiddenContext(c diff.Change) diff.Change {
 	if c.Before == nil || c.After == nil || !c.HidesContext() {
 		return c

@@ -12,12 +12,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// longTextLines returns the lines about a field whose elisions differ, or only the first of them unless whole is set.
-// There are none if a text of either side is missing or withheld, or if the texts are too long to compare.
+// longTextLines returns the diff of a field with long texts, or only its beginning unless whole is set. The change
+// has elisions, which are size and digest in the place of a text, and texts has what they stand for.
+// There are no lines if a text of either side is missing or withheld, or if the texts are too long to compare.
 func longTextLines(c diff.Change, texts fields.LongTexts, whole bool) []string {
 	elisions := c.Elisions()
 	if len(elisions) == 0 {
-		return nil
+		return nil // No long text changes.
 	}
 	for elision := range elisions {
 		if texts[elision] == "" {
@@ -56,7 +57,8 @@ func signedWithCount(shown []diff.Line, omitted int) []string {
 	return lines
 }
 
-// withheldLines says why the changed lines of a long text are not shown, if that is because of a password.
+// withheldLines says why the changed lines of a long text are not shown, if that is because of a password. places
+// says where each text seems to have one. An object whose values are never printed needs no such reason.
 func withheldLines(c diff.Change, places map[string]string, privacy diff.Privacy) (lines []string) {
 	if privacy.NoValues {
 		return nil
@@ -78,9 +80,9 @@ func longValueLines(value any) []string {
 		return valueLines(value)
 	}
 
-	var broken bytes.Buffer
-	if err := json.Indent(&broken, []byte(text), "", ""); err != nil {
-		return valueLines(value)
+	var multiline bytes.Buffer
+	if err := json.Indent(&multiline, []byte(text), "", ""); err != nil {
+		return valueLines(value) // The value is no JSON text.
 	}
-	return textLines(broken.String())
+	return textLines(multiline.String())
 }

@@ -52,7 +52,7 @@ type newSpecs struct {
 func (n *newSpecs) add(key, manifest string, privacy diff.Privacy) []string {
 	spec := jsonvalue.At(privacy.Cover(jsonvalue.Object(manifest)), "spec")
 	if spec == nil {
-		return nil
+		return nil // The manifest has no spec.
 	}
 
 	added := diff.Compare(map[string]any{}, map[string]any{"spec": spec}, diff.Whole)[0]

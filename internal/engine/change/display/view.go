@@ -65,7 +65,7 @@ func (v View) Differences(before, after *unstructured.Unstructured) []string {
 	changes := diff.Compare(v.comparable(before), v.comparable(after), diff.IntoMaps)
 	lines := warningLines("", changes, v.privacy)
 
-	// warningLines leaves these out.
+	// warningLines leaves out a list whose items only change their order.
 	for _, change := range changes {
 		if change.Reordered {
 			lines = append(lines, "     "+change.Path.WithKeys()+": another order")
@@ -131,6 +131,7 @@ func nameOf(path fieldpath.Path, states ...map[string]any) string {
 			}
 			return element.Value != nil && diff.IsHidden(item)
 		}
+
 		if slices.ContainsFunc(states, isSecret) {
 			name.WriteString("[" + redact.Redacted + "]")
 		} else {
@@ -154,7 +155,7 @@ func outermost(path fieldpath.Path, before, after any) fieldpath.Path {
 }
 
 // comparable returns an object without the fields that only the API server or this provider sets.
-// Secret values are covered, and large ones are elided.
+// Secret values can still be compared, but not printed. Large ones are replaced by their size and digest.
 func (v View) comparable(obj *unstructured.Unstructured) map[string]any {
 	copied := obj.DeepCopy()
 	v.ownerLabels.Remove(copied)

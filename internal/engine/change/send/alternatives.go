@@ -20,7 +20,7 @@ func (l leftovers) suspects() *fieldpath.Set {
 
 	// What the update removes. top is the largest part around the field that the manifest lacks.
 	for path := range l.dropped.Union(l.takenOver).All() {
-		top := outermost(path, func(outer fieldpath.Path) bool { return !fields.Reaches(l.asked, outer) })
+		top := outermost(path, func(outer fieldpath.Path) bool { return !fields.Reaches(l.manifestLeaves, outer) })
 		changed.Insert(top)
 		// A whole map has left, such as httpGet, and may still hold defaults. A top-level map such as spec is no
 		// suspect.
@@ -34,7 +34,7 @@ func (l leftovers) suspects() *fieldpath.Set {
 		_, exists := fields.At(l.live, path)
 		return !exists
 	}
-	for path := range l.asked.All() {
+	for path := range l.manifestLeaves.All() {
 		is, _ := fields.At(l.manifest, path)
 		was, _ := fields.At(l.live, path)
 		if !equality.Semantic.DeepEqual(was, is) {
@@ -49,13 +49,14 @@ func (l leftovers) suspects() *fieldpath.Set {
 		siblings, _ := parent.(map[string]any)
 		for name := range siblings {
 			other := fields.Sibling(path, name)
-			inManifest := fields.Reaches(l.asked, other)
-			if !inManifest && (name == "caBundle" || !fields.Reaches(l.held, other)) {
+			inManifest := fields.Reaches(l.manifestLeaves, other)
+			if !inManifest && (name == "caBundle" || !fields.Reaches(l.heldByOthers, other)) {
 				found.Insert(other)
 			}
 		}
 	}
 
+	// The metadata and the status have no alternatives.
 	return fields.Filter(found, func(path fieldpath.Path) bool { return !cluster.IsBookkeeping(path) })
 }
 
@@ -96,7 +97,8 @@ func (m merge) dryRunWithoutAlternatives(ctx context.Context) (*unstructured.Uns
 			result = other
 			removed = fewer
 		case cluster.ReasonOf(err) != cluster.Invalid && !cluster.IsImmutable(err):
-			return nil, nil // Nothing proves that the field has to go.
+			// The request has failed for another reason, such as an outage. Nothing proves that the field has to go.
+			return nil, nil
 		}
 	}
 	return result, removed

@@ -13,7 +13,7 @@ func leftoversAfter(t *testing.T, live, manifest, ours, held string) leftovers {
 	change := updateOf(t, aDeployment, live, manifest)
 	asked := fieldpath.SetFromValue(value.NewValueInterface(change.Object.Object))
 	existing := fieldpath.SetFromValue(value.NewValueInterface(change.Live.Object))
-	own := ownership{ours: specFields(ours), taken: specFields(""), held: specFields(held), former: specFields("")}
+	own := ownership{ours: specFields(ours), taken: specFields(""), heldByOthers: specFields(held), heldByFormerTools: specFields("")}
 	return leftoversOf(change.Object, change.Live, asked, existing, own)
 }
 

@@ -20,6 +20,7 @@ func Create(
 		return s.Cluster.Create(ctx, change.Type, obj, mode)
 	}
 
+	// With this version as a precondition, an existing object causes a conflict instead of being overwritten.
 	obj.SetResourceVersion(cluster.CreateOnly)
 	return s.Cluster.Apply(ctx, change.Type, obj, mode)
 }

@@ -19,12 +19,13 @@ import (
 // of them it keeps. An example is a weight that a controller has added to a route. Kept keys that are in
 // ignore_fields are not named.
 func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []string) {
-	takenOver := change.Action == decide.Adopt && !change.KeepsContent()
-	// Only the update of a custom resource has such keys. An adoption is an update if it writes the content.
-	isUpdate := change.Action == decide.Update || takenOver
+	adoptsContent := change.Action == decide.Adopt && !change.KeepsContent()
+	// Only an update can keep or remove such keys. An adoption is an update if it writes the content.
+	isUpdate := change.Action == decide.Update || adoptsContent
 	if !isUpdate || change.Live == nil {
 		return nil, nil
 	}
+	// A patch changes only its own fields, and keys of others are only kept in custom resources.
 	if change.IsPatch() || object.IsBuiltin(change.ID.Group) {
 		return nil, nil
 	}
@@ -32,11 +33,14 @@ func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []stri
 	// ForeignKeysOf needs the manifest without the additions, which WithoutIgnored would put in.
 	withoutAdditions := *change
 	withoutAdditions.Additions = nil
-	// The takeover of a Helm release names only the keys in the lists that it repairs.
+	// The takeover of a Helm release names only the keys in the lists that it repairs. These are the contested ones,
+	// in which others have also changed what was applied.
 	additions := slices.DeleteFunc(slices.Clone(change.Additions), func(a fields.Addition) bool {
-		return takenOver && !a.Contested
+		return adoptsContent && !a.Contested
 	})
 	keys := fields.ForeignKeysOf(withoutAdditions.WithoutIgnored(change.Object.Object), additions)
+
+	// If the field managers cannot be read, the keys that a null removes are not named.
 	if managed, err := cluster.FieldsOf(change.Live.GetManagedFields()...); err == nil {
 		keys.Removed = keys.Removed.Union(nulledKeys(change, managed).Leaves())
 	}
@@ -65,11 +69,11 @@ func nulledKeys(change *decide.Change, managed *fieldpath.Set) *fieldpath.Set {
 
 	applied, _ := change.Recorded.Sent() // An object that was never applied has no text, and so no items.
 	return fields.Filter(managed, func(path fieldpath.Path) bool {
+		// item is the position of the outermost list item with a key in the path.
 		item := slices.IndexFunc(path, func(e fieldpath.PathElement) bool { return e.Key != nil })
 		ignored := change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path)
-		// item is the position of the outermost list item with a key in the path.
 		if item < 0 || ignored || cluster.IsBookkeeping(path) {
-			return false
+			return false // The field is in no such item, is left to others, or belongs to the metadata or the status.
 		}
 
 		// The item must have been applied before. Then look for a null between the item and the field.

@@ -32,16 +32,16 @@ func FormerTools(s *session.Access, change *decide.Change) []string {
 	return managers
 }
 
-// yielded returns those fields of former tools that leave with the manifest: the dropped ones, the maps and lists
-// around them, and the rest of a dropped list item. A key that only such a tool has set in a map stays, and so
-// does its map.
-func (l leftovers) yielded(former *fieldpath.Set) *fieldpath.Set {
-	others := l.held.Difference(former)
+// removableFromFormerTools returns those fields of former tools that leave with the manifest. These are the ones that
+// the component has applied and now drops, the maps and lists around them, and the rest of a dropped list item.
+// A key that only such a tool has set in a map stays, and so does its map.
+func (l leftovers) removableFromFormerTools(former *fieldpath.Set) *fieldpath.Set {
+	others := l.heldByOthers.Difference(former)
 	return fields.Filter(former, func(path fieldpath.Path) bool {
 		// The list item around the field if the manifest lacks that item, or else the field itself.
 		item := outermost(path, func(outer fieldpath.Path) bool {
 			isListItem := outer[len(outer)-1].FieldName == nil
-			return isListItem && !fields.Reaches(l.asked, outer)
+			return isListItem && !fields.Reaches(l.manifestLeaves, outer)
 		})
 		return fields.Reaches(l.dropped, item) && !fields.Reaches(others, item)
 	})

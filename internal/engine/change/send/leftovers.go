@@ -20,8 +20,8 @@ import (
 // leftovers are the fields of a live object that should go when a manifest is applied.
 type leftovers struct {
 	manifest, live map[string]any
-	// asked are the leaves of the manifest. held are the fields that other managers keep.
-	asked, held *fieldpath.Set
+	// manifestLeaves are the leaves of the manifest. heldByOthers are the fields that other managers keep.
+	manifestLeaves, heldByOthers *fieldpath.Set
 	// dropped are the fields that the component has set before, and takenOver those that it takes over from
 	// others. The manifest has neither.
 	dropped, takenOver *fieldpath.Set
@@ -32,11 +32,11 @@ type leftovers struct {
 // ownership says who manages the fields of a live object:
 //   - ours are those that the provider manages, and need not take over.
 //   - taken are those that the update takes over, as from kubectl edit or from an earlier PUT of ours.
-//   - held are those that other managers keep.
-//   - former are those of held that only former deployment tools keep, such as Helm after an adoption.
-type ownership struct{ ours, taken, held, former *fieldpath.Set }
+//   - heldByOthers are those that other managers keep.
+//   - heldByFormerTools are those of heldByOthers that only deployment tools keep, such as Helm after an adoption.
+type ownership struct{ ours, taken, heldByOthers, heldByFormerTools *fieldpath.Set }
 
-// ownershipOf returns who manages the fields of the live object of a change. Ignored fields are held.
+// ownershipOf returns who manages the fields of the live object of a change. Ignored fields count as held by others.
 func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	var own ownership
 	takes := TakesOver(s, change)
@@ -55,7 +55,7 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	if err != nil {
 		return own, err
 	}
-	own.taken, own.held, err = TakenFields(&others, takes)
+	own.taken, own.heldByOthers, err = TakenFields(&others, takes)
 	if err != nil {
 		return own, err
 	}
@@ -68,43 +68,44 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	if err != nil {
 		return own, err
 	}
-	own.former = own.held.Difference(heldByRest)
+	own.heldByFormerTools = own.heldByOthers.Difference(heldByRest)
 
 	// A list stays ours although a controller has added to it, so it leaves with the manifest.
 	extended := extendedFields(change)
 	ours = ours.Union(extended)
-	own.held = own.held.Difference(extended)
+	own.heldByOthers = own.heldByOthers.Difference(extended)
 
 	// A null in the manifest removes a key of others, as if we had set and then dropped it.
-	nulled := nulledKeys(change, own.held)
+	nulled := nulledKeys(change, own.heldByOthers)
 	ours = ours.Union(nulled)
-	own.held = own.held.Difference(nulled)
+	own.heldByOthers = own.heldByOthers.Difference(nulled)
 
 	ignored := cmp.Or(change.IgnoredFields, fieldpath.NewSet())
 	own.ours = ours.Difference(ignored)
-	own.held = own.held.Union(ignored)
+	own.heldByOthers = own.heldByOthers.Union(ignored)
 	return own, nil
 }
 
-// leftoversOf compares a manifest with the live object. asked and existing are the leaves of the two.
-func leftoversOf(manifest, live *unstructured.Unstructured, asked, existing *fieldpath.Set, own ownership) leftovers {
-	l := leftovers{manifest: manifest.Object, live: live.Object, asked: asked, held: own.held}
-	l.dropped = fields.Filter(own.ours.Intersection(existing), l.isUnwanted)
-	onlyTaken := own.taken.Difference(own.ours).Difference(own.held)
-	l.takenOver = fields.Filter(onlyTaken.Intersection(existing), l.isUnwanted)
-	l.held = l.held.Difference(l.yielded(own.former))
+// leftoversOf compares a manifest with the live object. manifestLeaves and existing are the leaves of the two.
+func leftoversOf(manifest, live *unstructured.Unstructured, manifestLeaves, existing *fieldpath.Set, own ownership) leftovers {
+	l := leftovers{manifest: manifest.Object, live: live.Object, manifestLeaves: manifestLeaves, heldByOthers: own.heldByOthers}
+	l.dropped = fields.Filter(own.ours.Intersection(existing), l.manifestOmits)
+	onlyTaken := own.taken.Difference(own.ours).Difference(own.heldByOthers)
+	l.takenOver = fields.Filter(onlyTaken.Intersection(existing), l.manifestOmits)
+	// A field that leaves the manifest is removed even if a former tool, such as Helm, still manages it.
+	l.heldByOthers = l.heldByOthers.Difference(l.removableFromFormerTools(own.heldByFormerTools))
 
 	// Three kinds of fields are stale. First, those whose removal would take an emptied map with it.
 	l.stale = fields.Filter(l.takenOver, l.isInEmptiedMap)
 
 	// Second, the aliases from which the API server would restore a removed field.
-	managed := own.ours.Union(own.taken).Union(own.held)
-	removed := l.dropped.Union(l.takenOver).Difference(l.held)
+	managed := own.ours.Union(own.taken).Union(own.heldByOthers)
+	removed := l.dropped.Union(l.takenOver).Difference(l.heldByOthers)
 	for path := range removed.All() {
 		for _, alias := range l.aliasesOf(path) {
 			// A field with a manager is no alias, but just has the same text. The exception is the alias of the
 			// service account, which a former tool manages because the API server has filled it in for that tool.
-			filledInForTool := own.former.Has(alias) && isAccountAlias(alias)
+			filledInForTool := own.heldByFormerTools.Has(alias) && isAccountAlias(alias)
 			if !managed.Has(alias) || filledInForTool {
 				l.stale.Insert(alias)
 			}
@@ -114,18 +115,18 @@ func leftoversOf(manifest, live *unstructured.Unstructured, asked, existing *fie
 	// Third, the settings of a former type, such as rollingUpdate after a change to Recreate. In a custom
 	// resource, the name is only a guess, so settings that others manage stay.
 	builtin := object.IsBuiltin(live.GroupVersionKind().Group)
-	for path := range asked.All() {
-		member := l.formerMember(path)
-		if member != nil && (builtin || !fields.Reaches(l.held, member)) {
+	for path := range manifestLeaves.All() {
+		member := l.settingsOfFormerType(path)
+		if member != nil && (builtin || !fields.Reaches(l.heldByOthers, member)) {
 			l.stale.Insert(member)
 		}
 	}
 	return l
 }
 
-// isUnwanted reports whether the manifest lacks a field of the live object, or leaves it blank.
-func (l leftovers) isUnwanted(path fieldpath.Path) bool {
-	if !fields.Reaches(l.asked, path) {
+// manifestOmits reports whether the manifest lacks a field of the live object, or leaves it blank.
+func (l leftovers) manifestOmits(path fieldpath.Path) bool {
+	if !fields.Reaches(l.manifestLeaves, path) {
 		return true
 	}
 
@@ -140,8 +141,8 @@ func (l leftovers) isUnwanted(path fieldpath.Path) bool {
 // goes, a merge turns that into null.
 func (l leftovers) isInEmptiedMap(path fieldpath.Path) bool {
 	for i := 1; i < len(path); i++ {
-		// asked has only leaves, so a map or list in it is empty.
-		if l.asked.Has(path[:i]) {
+		// A map or list is only a leaf if it is empty.
+		if l.manifestLeaves.Has(path[:i]) {
 			return true
 		}
 	}
@@ -162,16 +163,16 @@ func (l leftovers) aliasesOf(path fieldpath.Path) []fieldpath.Path {
 		if text == "" || other != text || cluster.IsBookkeeping(path) {
 			continue
 		}
-		if alias := fields.Sibling(path, name); !fields.Reaches(l.asked, alias) {
+		if alias := fields.Sibling(path, name); !fields.Reaches(l.manifestLeaves, alias) {
 			aliases = append(aliases, alias)
 		}
 	}
 	return aliases
 }
 
-// formerMember returns the settings of an alternative that the manifest no longer chooses; nil if there
+// settingsOfFormerType returns the settings of an alternative that the manifest no longer chooses; nil if there
 // are none. By convention, the field type chooses, and "RollingUpdate" has its settings in rollingUpdate.
-func (l leftovers) formerMember(path fieldpath.Path) fieldpath.Path {
+func (l leftovers) settingsOfFormerType(path fieldpath.Path) fieldpath.Path {
 	if last := path[len(path)-1]; last.FieldName == nil || *last.FieldName != "type" {
 		return nil
 	}
@@ -180,14 +181,14 @@ func (l leftovers) formerMember(path fieldpath.Path) fieldpath.Path {
 	was, _ := value.(string)
 	is, _ := fields.At(l.manifest, path)
 	if was == "" || is == was {
-		return nil
+		return nil // The live object has no type, or the type stays.
 	}
 
 	member := fields.Sibling(path, strings.ToLower(was[:1])+was[1:])
 	settings, _ := fields.At(l.live, member)
 	asked, _ := fields.At(l.manifest, member)
 	if _, isMap := settings.(map[string]any); !isMap || asked != nil {
-		return nil
+		return nil // The former type has no settings, or the manifest still has them.
 	}
 	return member
 }
@@ -195,8 +196,8 @@ func (l leftovers) formerMember(path fieldpath.Path) fieldpath.Path {
 // mayOutliveApply returns the fields that may survive a server-side apply.
 func (l leftovers) mayOutliveApply() *fieldpath.Set { return l.dropped.Union(l.stale) }
 
-// remaining returns those of some fields that have the same value in a result as in the live object.
-func (l leftovers) remaining(set *fieldpath.Set, result *unstructured.Unstructured) *fieldpath.Set {
+// unchangedIn returns those of some fields that have the same value in a result as in the live object.
+func (l leftovers) unchangedIn(set *fieldpath.Set, result *unstructured.Unstructured) *fieldpath.Set {
 	return fields.Filter(set, func(path fieldpath.Path) bool {
 		was, _ := fields.At(l.live, path)
 		is, stays := fields.At(result.Object, path)
@@ -207,14 +208,14 @@ func (l leftovers) remaining(set *fieldpath.Set, result *unstructured.Unstructur
 // wrongFields returns the fields that a result of the update gets wrong: leftovers that have stayed, and emptied
 // maps and lists that have not.
 func (l leftovers) wrongFields(result *unstructured.Unstructured) *fieldpath.Set {
-	stayed := l.remaining(l.mayOutliveApply().Difference(l.held), result)
+	stayed := l.unchangedIn(l.mayOutliveApply().Difference(l.heldByOthers), result)
 	return stayed.Union(l.lostEmptyValues(result))
 }
 
 // lostEmptyValues returns the emptied maps and lists of the manifest that a result of the update lacks.
 func (l leftovers) lostEmptyValues(result *unstructured.Unstructured) *fieldpath.Set {
 	mayOutliveApply := l.mayOutliveApply()
-	return fields.Filter(l.asked, func(path fieldpath.Path) bool {
+	return fields.Filter(l.manifestLeaves, func(path fieldpath.Path) bool {
 		if !fields.Reaches(mayOutliveApply, path) {
 			return false
 		}
@@ -246,10 +247,10 @@ func emptyLists(content map[string]any, at fieldpath.Path) *fieldpath.Set {
 // manifest nor another manager has a field in it.
 func (l leftovers) fieldsToOmit() *fieldpath.Set {
 	gone := fieldpath.NewSet()
-	removed := l.dropped.Union(l.takenOver).Difference(l.held)
+	removed := l.dropped.Union(l.takenOver).Difference(l.heldByOthers)
 	for path := range removed.Union(l.stale).All() {
 		gone.Insert(outermost(path, func(outer fieldpath.Path) bool {
-			return !fields.Reaches(l.asked, outer) && !fields.Reaches(l.held, outer)
+			return !fields.Reaches(l.manifestLeaves, outer) && !fields.Reaches(l.heldByOthers, outer)
 		}))
 	}
 	return gone

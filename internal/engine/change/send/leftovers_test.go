@@ -44,7 +44,7 @@ func TestLeftovers(t *testing.T) {
 		}
 		manifest, asked := parse(test.manifest)
 		live, existing := parse(test.live)
-		own := ownership{ours: set(test.ours), taken: set(""), held: set(test.held), former: set("")}
+		own := ownership{ours: set(test.ours), taken: set(""), heldByOthers: set(test.held), heldByFormerTools: set("")}
 		removed := leftoversOf(manifest, live, asked, existing, own).fieldsToOmit()
 		if got := strings.ReplaceAll(removed.String(), "\n", " "); got != test.removed {
 			t.Errorf("%s: got %q, want %q", name, got, test.removed)

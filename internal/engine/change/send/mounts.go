@@ -18,6 +18,7 @@ import (
 func KeepsMount(s *session.Access, change *decide.Change, mount loss.Mount) bool {
 	template, _ := object.PodTemplateAt(change.ID.GroupKind())
 	volumes := template + "/spec/volumes"
+	// path leads to the source of the mount: a volume of the pod template, or the PVC templates of a StatefulSet.
 	inVolumes := fieldpath.MakePathOrDie(fieldpath.KeyByFields("name", mount.Volume), "persistentVolumeClaim")
 	path := append(fields.PathOf(volumes), inVolumes...)
 	if mount.IsTemplate() {

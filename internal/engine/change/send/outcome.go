@@ -18,13 +18,17 @@ import (
 func ContentAfter(change *decide.Change) map[string]any {
 	switch {
 	case change.Live == nil, change.Action == decide.Recreate:
+		// A new object gets all fields of the manifest, even the ignored ones.
 		return change.Object.Object
 	case change.Action == decide.Patch:
+		// A patched object is owned by others, too, so this case precedes the next.
 		return jsonvalue.Merge(change.Live.DeepCopy().Object, change.Object.Object)
 	case change.Action == decide.Keep, change.KeepsContent(), change.IsOwnedByOthers():
+		// The apply does not write the content.
 		return change.Live.Object
 	}
 
+	// An update keeps the entries that controllers have added to lists and maps.
 	content := change.Object.DeepCopy().Object
 	fields.PutAdditions(content, change.Additions)
 
@@ -52,6 +56,7 @@ func KeepsField(s *session.Access, change *decide.Change, path fieldpath.Path) b
 	ours, others, err := TakenFields(change, func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == s.Options.FieldManager || takesOver(entry)
 	})
-	// A server-side apply removes a field only if it is ours, and nobody else has it.
+	// A server-side apply removes a field only if it is ours, and nobody else has it. If the field managers cannot be
+	// read, nothing shows that the field stays.
 	return err == nil && (fields.Overlaps(others, path) || !fields.Overlaps(ours, path))
 }

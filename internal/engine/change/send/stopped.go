@@ -18,36 +18,41 @@ import (
 // applyStopOrStart completes an object that is stopped or started. A stop records how many replicas it
 // had, because others may have set them. A start restores them, unless the manifest sets them.
 func applyStopOrStart(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
-	before, stopped := s.OwnerLabels().StoppedAt(change.Live)
+	before, wasStopped := s.OwnerLabels().StoppedAt(change.Live)
+
+	// A stop comes first, because the live object also has the annotation of a stop if it stays stopped.
 	switch {
 	case change.Stopped:
 		// The live value is not recorded if it comes from an earlier stop, or is the zero of the last manifest.
-		if !stopped && !isScaledToZero(change) {
+		if !wasStopped && !isZeroByLastManifest(change) {
+			// The switch is the field that stops this kind, such as the replicas of a Deployment.
 			field, _ := change.Switch()
 			value, _ := jsonvalue.ValueAt(change.Live.Object, field.Pointer)
 			before = object.LeafText(value)
 		}
 		s.OwnerLabels().Stop(obj, before)
 		retainPVCs(s, change, obj)
-	case stopped:
+	case wasStopped:
 		// The live object has the annotation of a stop, but the component is to run again.
 		restoreAfterStop(s, change, obj, before)
-	case change.Autoscaled && isScaledToZero(change):
-		// An autoscaler leaves a workload without replicas alone, so it gets those of a create.
+	case change.Autoscaled && isZeroByLastManifest(change):
+		// The manifest no longer says replicas: 0, but an autoscaler leaves a workload without replicas alone. So
+		// although the field is ignored, the workload gets the replicas of its manifest, or else one.
 		replicas, _ := jsonvalue.ValueAt(change.Object.Object, object.Replicas)
 		jsonvalue.PutValueAt(obj.Object, object.Replicas, cmp.Or(replicas, any(int64(1))))
 	}
 }
 
-// isScaledToZero reports whether a workload has no replicas because its last manifest said so.
-func isScaledToZero(change *decide.Change) bool {
+// isZeroByLastManifest reports whether a workload has no replicas because its last manifest said so.
+func isZeroByLastManifest(change *decide.Change) bool {
 	if change.Recorded == nil || !object.HasNoReplicas(change.Live.Object) {
 		return false
 	}
 
 	applied, _ := object.DecodeCanonical(change.Recorded.Planned) // An object that was never applied has no text.
 	replicas, _ := jsonvalue.ValueAt(applied, object.Replicas)
-	// The record does not have the number behind a mask, so it is assumed to be the live zero.
+	// The record does not have the number behind the mask of a secret, so it is assumed to be the live zero.
+	// Ignored replicas have a mask, too, but somebody else has set those.
 	masked := fields.IsMasked(replicas) && replicas != fields.IgnoredMask
 	return masked || object.HasNoReplicas(applied)
 }
@@ -73,8 +78,8 @@ func retainPVCs(s *session.Access, change *decide.Change, obj *unstructured.Unst
 // restoreAfterStop gives an object the values from before the stop. It keeps the annotations of the stop until
 // [GiveBack], so that a later update does not reset these values if the apply is interrupted in between.
 func restoreAfterStop(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
-	field, value, decided := change.Resumes(before)
-	if !decided {
+	field, value, setByManifest := change.Resumes(before)
+	if !setByManifest {
 		jsonvalue.PutValueAt(obj.Object, field.Pointer, value)
 		// There is no value to restore, or it was the default, which the API server sets again.
 		if value == nil {
@@ -130,12 +135,12 @@ func GiveBack(
 	return s.Cluster.Disown(ctx, change.Type, written, pointers, s.OwnerLabels().OfStop())
 }
 
-// resumedSwitch returns the field of a stopped object that an update sets as it was before, and leaves to
-// others again. The value is nil if there is no such field.
+// resumedSwitch returns the field that has stopped an object, such as its replicas, and the value from before the stop
+// that a start restores. The value is nil if there is none, or if the manifest sets the field.
 func resumedSwitch(s *session.Access, change *decide.Change) (pointer string, value any) {
-	before, stopped := s.OwnerLabels().StoppedAt(change.Live)
-	if !stopped || change.Stopped {
-		return "", nil
+	before, wasStopped := s.OwnerLabels().StoppedAt(change.Live)
+	if !wasStopped || change.Stopped {
+		return "", nil // The object was not stopped, or stays stopped.
 	}
 	field, value, _ := change.Resumes(before)
 	return field.Pointer, value

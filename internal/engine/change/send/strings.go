@@ -19,6 +19,7 @@ func stringAdvice(refusal string) string {
 
 	switch collection := foundCollection.FindStringSubmatch(found); {
 	case collection == nil:
+		// The manifest has neither a map nor a list there, but a number or a boolean.
 		return "The value must be a string. " + object.ScalarForStringAdvice
 	case collection[1] == "map":
 		return "The value must be a string. " + object.MapForStringAdvice

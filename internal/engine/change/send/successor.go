@@ -16,7 +16,7 @@ import (
 )
 
 // successorManager creates successors. A create makes its manager the only one of all fields, so this name
-// tells which fields still have to be returned.
+// tells which fields still have to be given back to their former managers.
 const successorManager = object.AnnotationPrefix + "/successor"
 
 // Successor returns the StatefulSet that replaces an updated one. It has the fields of others, too:
@@ -41,8 +41,9 @@ func Successor(
 	return next
 }
 
-// RevisedSuccessor returns a stored successor with the inheritable fields that a change asks for now, if its
-// pods can stay. So a change that the API server has refused can be reverted.
+// RevisedSuccessor returns the successor that an unfinished apply has stored in the record. It gets the immutable
+// fields that the manifest has now, such as the PVC templates, so that a refused change can be reverted. It stays as it
+// is if the StatefulSet belongs to somebody else by now, or if the pods could not stay with the manifest.
 func RevisedSuccessor(change *decide.Change, successor *unstructured.Unstructured) *unstructured.Unstructured {
 	if change.IsOwnedByOthers() || !KeepsPods(&decide.Change{Want: change.Want, Live: successor}) {
 		return successor
@@ -62,7 +63,7 @@ func CreateSuccessor(
 		return created, err
 	}
 
-	// The guard has not sent the request, because the StatefulSet would adopt surplus pods and delete their PVCs.
+	// The request was not sent, because the StatefulSet would adopt surplus pods and delete their PVCs.
 	// No plan can name those PVCs while it is missing, so it is created with whenScaled: Retain.
 	loss.Keep(object.StatefulSetKind, obj.Object)
 	return creator.Create(ctx, served, obj, cluster.Persist)

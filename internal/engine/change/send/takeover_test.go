@@ -51,8 +51,8 @@ func TestWhoKeepsWhichFields(t *testing.T) {
 			}
 			wantFields(t, "ours", own.ours, c.ours)
 			wantFields(t, "taken", own.taken, c.taken)
-			wantFields(t, "held", own.held, c.held)
-			wantFields(t, "former", own.former, c.former)
+			wantFields(t, "held", own.heldByOthers, c.held)
+			wantFields(t, "former", own.heldByFormerTools, c.former)
 			if diff := cmp.Diff(c.losers, ManagersToTakeOver(s, change)); diff != "" {
 				t.Error(diff)
 			}

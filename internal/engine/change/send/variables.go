@@ -14,7 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// HasUnknownTypes reports whether a variable has given an object a value whose type only a schema can tell.
+// HasUnknownTypes reports whether a variable of post_build has given an object a value whose type only a schema can
+// tell. For example, 8080 can be a number or a string. Only such a field has a Text.
 func HasUnknownTypes(change *decide.Change) bool {
 	return slices.ContainsFunc(change.Substituted, func(field object.Substituted) bool {
 		return field.Text != ""
@@ -27,8 +28,10 @@ func Convert(s *session.Access, change *decide.Change, refusal string) (converte
 	want := *change.Want
 	want.Object = want.Object.DeepCopy()
 	for _, field := range want.Substituted {
+		// The pointer still counts the repeated list items that the object has lost.
 		pointer := want.Repeated.Shift(field.Pointer)
 		has, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
+		// The other reading of the string "8080" is the number, and the reverse. Take it if the refusal asks for it.
 		other, ok := object.OtherReading(has, field.Text)
 		if !ok || scalarOf(other) != cluster.ExpectedScalar(refusal, pointer) {
 			continue
@@ -48,6 +51,7 @@ func Convert(s *session.Access, change *decide.Change, refusal string) (converte
 	return converted
 }
 
+// scalarOf returns the type of a string, a boolean or a number.
 func scalarOf(value any) cluster.Scalar {
 	switch value.(type) {
 	case string:
@@ -70,13 +74,13 @@ func ConvertBySchema(ctx context.Context, s *session.Access, change *decide.Chan
 		return // [Converting] gets the same answer from the API server.
 	}
 	if _, refusal := converter.ObjectToTyped(change.Object); refusal != nil {
-		adapt(s, change, refusal.Error())
+		adaptToRefusal(s, change, refusal.Error())
 	}
 }
 
-// adapt changes what is sent if that can end a refusal, and reports whether it has. It tries both
+// adaptToRefusal changes what is sent if that can end a refusal, and reports whether it has. It tries both
 // remedies, because one refusal can name wrong types and duplicates.
-func adapt(s *session.Access, change *decide.Change, refusal string) bool {
+func adaptToRefusal(s *session.Access, change *decide.Change, refusal string) bool {
 	converted := Convert(s, change, refusal)
 	dropped := dropRepeats(change, refusal)
 	return converted || dropped
@@ -85,7 +89,7 @@ func adapt(s *session.Access, change *decide.Change, refusal string) bool {
 // conversionAttempts leaves room for a refusal by server-side apply, and then one by validation.
 const conversionAttempts = 3
 
-// Converting repeats the requests for a change if [adapt] can end their refusal. The API server enforces a new
+// Converting repeats the requests for a change if [adaptToRefusal] can end their refusal. The API server enforces a new
 // schema before it publishes it.
 func Converting[T any](s *session.Access, change *decide.Change, requests func() (T, error)) (T, error) {
 	for attempt := 1; ; attempt++ {
@@ -93,7 +97,7 @@ func Converting[T any](s *session.Access, change *decide.Change, requests func()
 		if attempt == conversionAttempts || cluster.ReasonOf(err) != cluster.Invalid {
 			return result, err
 		}
-		if adapted := adapt(s, change, cluster.Message(err, false)); !adapted {
+		if adapted := adaptToRefusal(s, change, cluster.Message(err, false)); !adapted {
 			return result, err
 		}
 	}

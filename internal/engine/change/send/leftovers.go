@@ -87,8 +87,15 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 }
 
 // leftoversOf compares a manifest with the live object. manifestLeaves and existing are the leaves of the two.
-func leftoversOf(manifest, live *unstructured.Unstructured, manifestLeaves, existing *fieldpath.Set, own ownership) leftovers {
-	l := leftovers{manifest: manifest.Object, live: live.Object, manifestLeaves: manifestLeaves, heldByOthers: own.heldByOthers}
+func leftoversOf(
+	manifest, live *unstructured.Unstructured, manifestLeaves, existing *fieldpath.Set, own ownership,
+) leftovers {
+	l := leftovers{
+		manifest:       manifest.Object,
+		live:           live.Object,
+		manifestLeaves: manifestLeaves,
+		heldByOthers:   own.heldByOthers,
+	}
 	l.dropped = fields.Filter(own.ours.Intersection(existing), l.manifestOmits)
 	onlyTaken := own.taken.Difference(own.ours).Difference(own.heldByOthers)
 	l.takenOver = fields.Filter(onlyTaken.Intersection(existing), l.manifestOmits)

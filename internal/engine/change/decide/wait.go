@@ -6,8 +6,8 @@ import (
 )
 
 // NeedsWait reports whether the apply waits until an object is ready. With wait = "Applied", it
-// waits only for types, which other objects need, for objects that are deleted once they are ready, and for Pods
-// that run as hooks. It does not wait for shared CRDs, which are up to their owner. In a stopped
+// waits only for types, which other objects need, for objects that are deleted once they are ready, and for
+// Helm hooks. It does not wait for shared CRDs, which are up to their owner. In a stopped
 // component, it does not wait for objects that need pods.
 func NeedsWait(c component.Component, change *Change) bool {
 	kind := change.ID.GroupKind()

@@ -33,8 +33,8 @@ func (w *Writer) Patch(
 	retries[cluster.Conflict] = cluster.UntilDeadline
 	if content != nil {
 		// The owner of the object may still create it. A patch that is only taken back has nothing to wait for.
-		retries[cluster.NotFound], retries[cluster.NamespaceMissing] =
-			cluster.UntilDeadline, cluster.UntilDeadline
+		retries[cluster.NotFound] = cluster.UntilDeadline
+		retries[cluster.NamespaceMissing] = cluster.UntilDeadline
 	}
 
 	written, err := w.Budget.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) {

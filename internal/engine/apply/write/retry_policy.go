@@ -61,7 +61,7 @@ func (w *Writer) retryPolicyAfterDeletion(change *decide.Change) cluster.RetryPo
 // HasWebhooks reports whether objects configure the admission or the conversion of other objects.
 func HasWebhooks(changes []*decide.Change) bool {
 	return slices.ContainsFunc(changes, func(change *decide.Change) bool {
-		return change.ID.Group == "admissionregistration.k8s.io" ||
-			change.ID.GroupKind() == crd.Kind && crd.HasConversionWebhook(change.Object)
+		isAdmission := change.ID.Group == "admissionregistration.k8s.io"
+		return isAdmission || (change.ID.GroupKind() == crd.Kind && crd.HasConversionWebhook(change.Object))
 	})
 }

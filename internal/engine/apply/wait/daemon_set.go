@@ -13,8 +13,8 @@ import (
 // on at least half of its nodes. Kubernetes cannot move its pod away from a dead node, so a wait may never end.
 // counts says how many pods are available. It is false if the user has a rule for the object's status.
 func (t *Target) LacksOnlySomeNodes() (counts string, ok bool) {
-	if t.Change.ID.GroupKind() != object.DaemonSetKind || t.last == nil ||
-		t.newSpec || t.Result.State != status.InProgress {
+	isDaemonSet := t.Change.ID.GroupKind() == object.DaemonSetKind && t.last != nil
+	if !isDaemonSet || t.newSpec || t.Result.State != status.InProgress {
 		return "", false
 	}
 
@@ -27,7 +27,9 @@ func (t *Target) LacksOnlySomeNodes() (counts string, ok bool) {
 	rolling := object.RollsOut(t.last.Object) && object.HasOutdatedPods(t.last.Object)
 	available := count("numberAvailable")
 	wanted := count("desiredNumberScheduled")
-	if !observed || rolling || 2*available < wanted || hasUsersRule(t.hints) {
+	isRolledOut := observed && !rolling
+	runsOnHalf := 2*available >= wanted
+	if !isRolledOut || !runsOnHalf || hasUsersRule(t.hints) {
 		return "", false
 	}
 	return fmt.Sprintf("Available: %d/%d", available, wanted), true

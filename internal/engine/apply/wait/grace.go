@@ -19,8 +19,8 @@ var unanswered = status.Result{State: status.InProgress, Message: "its operator 
 // expectsConditions reports whether the operator of a new custom resource gets a grace period for its first
 // condition. The CRD must declare conditions. It is false if the type has no CRD, or if the provider cannot read it.
 func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstructured.Unstructured) bool {
-	if t.Change.Action != decide.Create && t.Change.Action != decide.Recreate ||
-		!status.MayGetConditions(live, t.hints) {
+	isNew := t.Change.Action == decide.Create || t.Change.Action == decide.Recreate
+	if !isNew || !status.MayGetConditions(live, t.hints) {
 		return false
 	}
 
@@ -44,7 +44,8 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 // update sets the status of the target from the current version of the object. If the object may only look ready
 // because its controller has not reported yet, the status is unanswered.
 func (t *Target) update(live *unstructured.Unstructured) {
-	t.last, t.Result = live, t.earlierFailure.Tolerate(live, status.Of(live, t.hints))
+	t.last = live
+	t.Result = t.earlierFailure.Tolerate(live, status.Of(live, t.hints))
 
 	switch {
 	case t.expectsCondition && status.MayGetConditions(live, t.hints),

@@ -60,6 +60,6 @@ func (w *Waiter) keepLogs(ctx context.Context, t *Target, namespace, selector st
 func losesPods(obj *unstructured.Unstructured) bool {
 	_, limited, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "activeDeadlineSeconds")
 	policy, _, _ := unstructured.NestedString(obj.Object, "spec", "template", "spec", "restartPolicy")
-	return obj.GroupVersionKind().GroupKind() == object.JobKind &&
-		(limited || policy == string(corev1.RestartPolicyOnFailure))
+	restartsInPlace := policy == string(corev1.RestartPolicyOnFailure)
+	return obj.GroupVersionKind().GroupKind() == object.JobKind && (limited || restartsInPlace)
 }

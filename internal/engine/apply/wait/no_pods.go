@@ -19,7 +19,8 @@ import (
 // it returns [ErrNotReady] with a target that names them. Without permission to list pods, it does not
 // wait.
 func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Target, error) {
-	id, selector := change.ID, diagnosis.SelectorOf(change.Object)
+	id := change.ID
+	selector := diagnosis.SelectorOf(change.Object)
 	if selector == "" {
 		// An empty selector would match all pods of the namespace.
 		return nil, nil
@@ -41,17 +42,15 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 	defer cancel()
 
 	// Only the pods that were found above count. The selector can also match pods of others.
-	err = w.Access.ProviderCluster().AwaitMetadata(
-		untilDeadline, cluster.PodType, id.Namespace, selector,
-		func(found []metav1.PartialObjectMetadata) bool {
-			exists := map[types.UID]bool{}
-			for _, pod := range found {
-				exists[pod.UID] = true
-			}
-			remaining = slices.DeleteFunc(remaining, func(pod *corev1.Pod) bool { return !exists[pod.UID] })
-			return len(remaining) == 0
-		},
-	)
+	areGone := func(found []metav1.PartialObjectMetadata) bool {
+		exists := map[types.UID]bool{}
+		for _, pod := range found {
+			exists[pod.UID] = true
+		}
+		remaining = slices.DeleteFunc(remaining, func(pod *corev1.Pod) bool { return !exists[pod.UID] })
+		return len(remaining) == 0
+	}
+	err = w.Access.ProviderCluster().AwaitMetadata(untilDeadline, cluster.PodType, id.Namespace, selector, areGone)
 	if err == nil || cluster.IsLoggedOut(err) {
 		return nil, w.Access.ConnectionError(err)
 	}

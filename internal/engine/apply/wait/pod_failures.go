@@ -49,9 +49,9 @@ func containersOf(pod *corev1.Pod) []corev1.ContainerStatus {
 
 // isTroubled reports whether a pod that is meant to run has a container that does not.
 func isTroubled(pod *corev1.Pod) bool {
-	return pod.DeletionTimestamp == nil &&
-		pod.Status.Phase != corev1.PodFailed && pod.Status.Phase != corev1.PodSucceeded &&
-		slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool { return troubleOf(c) != "" })
+	hasEnded := pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
+	hasTrouble := func(c corev1.ContainerStatus) bool { return troubleOf(c) != "" }
+	return pod.DeletionTimestamp == nil && !hasEnded && slices.ContainsFunc(containersOf(pod), hasTrouble)
 }
 
 // troubleKey identifies a trouble of one container.
@@ -94,7 +94,8 @@ func (f *podFailures) whyHopeless(pods []*corev1.Pod, now time.Time, limit time.
 				f.since[key] = now
 			}
 
-			switch said := fmt.Sprintf("container %s of pod %s %s", container.Name, pod.Name, key.trouble); {
+			said := fmt.Sprintf("container %s of pod %s %s", container.Name, pod.Name, key.trouble)
+			switch {
 			case key.trouble == invalidImage:
 				// No retry can repair that, so it needs no timeout.
 				return said
@@ -111,10 +112,12 @@ const longestPause = 30 * time.Second
 
 // failHopeless marks a target as failed if a pod of its new revision has failed for too long.
 func (w *Waiter) failHopeless(ctx context.Context, t *Target) {
-	f, now := &t.failures, time.Now()
+	f := &t.failures
+	now := time.Now()
 	if f.began.IsZero() {
 		// The first read is delayed, so that a short wait needs none.
-		f.began, f.next = now, now.Add(readPodsEvery/2)
+		f.began = now
+		f.next = now.Add(readPodsEvery / 2)
 	}
 	if now.Before(f.next) {
 		return
@@ -128,7 +131,9 @@ func (w *Waiter) failHopeless(ctx context.Context, t *Target) {
 
 	ctx, cancel := context.WithDeadline(ctx, t.Deadline)
 	defer cancel()
-	if why := f.whyHopeless(newPods(ctx, w.Access, t), now, w.PodFailureTimeout); why != "" {
+	pods := newPods(ctx, w.Access, t)
+	why := f.whyHopeless(pods, now, w.PodFailureTimeout)
+	if why != "" {
 		t.Result = status.Result{State: status.Failed, Message: why}
 	}
 }

@@ -82,7 +82,9 @@ func (w *Waiter) Unblock(ctx context.Context, targets []*Target) {
 		set := statefulSetOf(t.last)
 		// Until the controller has seen the rollback, the status cannot rule out a stuck pod.
 		mayBeBlocked := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation
-		if r := &t.stuckPods; mayBeBlocked && len(r.deleted) == 0 && len(r.advice) == 0 {
+		r := &t.stuckPods
+		isDealtWith := len(r.deleted) > 0 || len(r.advice) > 0
+		if mayBeBlocked && !isDealtWith {
 			r.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:",
 				t.Change.ID.Namespace, "NAME")
 		}
@@ -113,16 +115,17 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 
 	r := &t.stuckPods
 	id := object.ID{Kind: object.PodKind.Kind, Namespace: pod.Namespace, Name: pod.Name}
-	switch err := w.Access.Cluster.DeleteUnchanged(ctx, cluster.PodType, read, cluster.Background); {
+	err := w.Access.Cluster.DeleteUnchanged(ctx, cluster.PodType, read, cluster.Background)
+	switch {
 	case err == nil:
 		r.deleted = append(r.deleted, pod.Name)
 		w.Sink.Emit(ctx, progress.PodDeleted(id.String(), t.Change.ID.String()))
 	case ctx.Err() == nil && !cluster.IsGone(err) && cluster.ReasonOf(err) != cluster.Conflict:
 		// The user has to act. That is not so if the pod is gone or has changed, or if the wait has just ended.
 		r.forbidden = isForbidden(err)
-		r.advise(fmt.Sprintf("Pod %s belongs to a superseded revision, and blocks the update. The provider could not delete it: %s. "+
-			"Delete it yourself:",
-			pod.Name, w.Access.ServerText(id, err)), pod.Namespace, pod.Name)
+		why := fmt.Sprintf("Pod %s belongs to a superseded revision, and blocks the update. The provider could not delete it: %s. "+
+			"Delete it yourself:", pod.Name, w.Access.ServerText(id, err))
+		r.advise(why, pod.Namespace, pod.Name)
 		w.Sink.Emit(ctx, progress.Waiting("for %s, which the provider could not delete: %s",
 			id, deleteCommand(pod.Namespace, pod.Name)))
 	}

@@ -46,11 +46,13 @@ func (l *statusLine) tell(ctx context.Context) {
 	}
 
 	// A terminal shows a wait only after progress.Silence. The reads start just early enough for its first line.
-	if time.Since(l.began) >= progress.Silence-causeEvery && time.Since(l.lastRead) >= causeEvery {
+	isShownSoon := time.Since(l.began) >= progress.Silence-causeEvery
+	if isShownSoon && time.Since(l.lastRead) >= causeEvery {
 		brief, cancel := context.WithTimeout(ctx, readPodsEvery)
 		defer cancel()
+		pods := newPods(brief, l.waiter.Access, first)
 		// A read that has timed out finds no pods, and must not erase the known cause.
-		if pods := newPods(brief, l.waiter.Access, first); brief.Err() == nil {
+		if brief.Err() == nil {
 			l.cause = diagnosis.PodCause(pods)
 		}
 		l.lastRead = time.Now()

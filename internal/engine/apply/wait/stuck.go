@@ -20,9 +20,12 @@ type statefulSet struct{ appsv1.StatefulSet }
 
 // statefulSetOf returns the zero value for nil and for other kinds.
 func statefulSetOf(live *unstructured.Unstructured) *statefulSet {
+	if live == nil || live.GroupVersionKind().GroupKind() != object.StatefulSetKind {
+		return new(statefulSet)
+	}
+
 	set := new(statefulSet)
-	if live == nil || live.GroupVersionKind().GroupKind() != object.StatefulSetKind ||
-		runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, &set.StatefulSet) != nil {
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, &set.StatefulSet); err != nil {
 		return new(statefulSet)
 	}
 	return set
@@ -33,8 +36,10 @@ func (s *statefulSet) mayBeStuck() bool {
 	reported := s.Status
 	// With OnDelete, the user decides when a pod is replaced.
 	rolls := s.Spec.UpdateStrategy.Type == appsv1.RollingUpdateStatefulSetStrategyType && s.DeletionTimestamp == nil
-	if !rolls || reported.ObservedGeneration < s.Generation || reported.ReadyReplicas >= reported.Replicas {
-		// Besides, an outdated status does not name the latest revision, and a ready pod is never stuck.
+	// An outdated status does not name the latest revision.
+	isOutdated := reported.ObservedGeneration < s.Generation
+	allReady := reported.ReadyReplicas >= reported.Replicas
+	if !rolls || isOutdated || allReady {
 		return false
 	}
 
@@ -56,7 +61,9 @@ func (s *statefulSet) stuckAmong(pods []*corev1.Pod) []*corev1.Pod {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
-		return !s.mayUpdate(pod) || pod.DeletionTimestamp != nil || status.IsPodReady(pod) || !s.hasAbandoned(pod)
+		staysUnready := pod.DeletionTimestamp == nil && !status.IsPodReady(pod)
+		isStuck := s.mayUpdate(pod) && staysUnready && s.hasAbandoned(pod)
+		return !isStuck
 	})
 }
 

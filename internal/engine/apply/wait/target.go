@@ -68,7 +68,8 @@ func (w *Waiter) Target(
 		t.labelOverwritten = w.Access.OwnerLabels().OwnerOf(live).Hash != w.Owner.Hash
 	}
 
-	t.UID, t.expectsCondition = live.GetUID(), w.expectsConditions(ctx, t, live)
+	t.UID = live.GetUID()
+	t.expectsCondition = w.expectsConditions(ctx, t, live)
 	t.written = change.Action != decide.Keep && change.Action != decide.Await
 	t.newSpec = t.written && hasNewSpec(change.Live, live)
 	t.earlierFailure = status.RecoverableFailure(change.Live, t.hints)

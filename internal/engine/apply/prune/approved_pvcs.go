@@ -19,7 +19,8 @@ func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Remo
 	}
 
 	remaining := loss.DataOwner{ID: namespace.Item.ID}
-	if err := new(cluster.PVCLists).FindApproved(ctx, r.Access.Cluster, &remaining, namespace.Item.NamedPVCs); err != nil || len(remaining.PVCs) == 0 {
+	err := new(cluster.PVCLists).FindApproved(ctx, r.Access.Cluster, &remaining, namespace.Item.NamedPVCs)
+	if err != nil || len(remaining.PVCs) == 0 {
 		return r.Access.ConnectionError(err) // It passes nil on.
 	}
 

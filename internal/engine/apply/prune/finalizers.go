@@ -24,7 +24,7 @@ func isFinalized(removal *record.Removal, live observe.LiveObjects) bool {
 	if removal.Orphan || finalizerMayNeed(removal) || rankOf(id.GroupKind(), false) != deleteRegular {
 		return false
 	}
-	return !object.IsBuiltin(id.Group) || live[id] != nil && object.HasControllerFinalizer(live[id])
+	return !object.IsBuiltin(id.Group) || (live[id] != nil && object.HasControllerFinalizer(live[id]))
 }
 
 // neededByFinalizers returns the objects whose deletion waits for the finalizers of the same delete-order. For
@@ -41,8 +41,9 @@ func neededByFinalizers(removals []*record.Removal, live observe.LiveObjects) ma
 		deletedFirst := finalizedAndDependents(wave, live)
 		for _, removal := range wave {
 			id := removal.Item.ID
-			if len(deletedFirst) > 0 && !deletedFirst[id] && finalizerMayNeed(removal) &&
-				(live[id] == nil || len(live[id].GetFinalizers()) == 0) {
+			followsFinalized := len(deletedFirst) > 0 && !deletedFirst[id]
+			hasOwnFinalizer := live[id] != nil && len(live[id].GetFinalizers()) > 0
+			if followsFinalized && finalizerMayNeed(removal) && !hasOwnFinalizer {
 				needed[id] = true
 			}
 		}
@@ -53,12 +54,13 @@ func neededByFinalizers(removals []*record.Removal, live observe.LiveObjects) ma
 // finalizedAndDependents returns the objects that are finalized, and those that must be deleted before them.
 func finalizedAndDependents(wave []*record.Removal, live observe.LiveObjects) map[object.ID]bool {
 	found := map[object.ID]bool{}
+	isFound := func(id object.ID) bool { return found[id] }
+
 	// Chains of depends-on can have any length, so this repeats until a pass finds nothing new.
 	for known := -1; known < len(found); {
 		known = len(found)
 		for _, removal := range wave {
-			if isFinalized(removal, live) ||
-				slices.ContainsFunc(removal.Item.DependsOn, func(id object.ID) bool { return found[id] }) {
+			if isFinalized(removal, live) || slices.ContainsFunc(removal.Item.DependsOn, isFound) {
 				found[removal.Item.ID] = true
 			}
 		}

@@ -24,8 +24,8 @@ func (r *Remover) awaitInstances(ctx context.Context, removals []*record.Removal
 // awaitInstancesAfter waits for the custom resources that the finalizers of a stage have deleted without waiting for
 // them. It looks only if later stages remain, and if the stage had an object whose type the component provides.
 func (r *Remover) awaitInstancesAfter(ctx context.Context, stage, remaining []*record.Removal) error {
-	if len(remaining) == 0 ||
-		!slices.ContainsFunc(stage, func(removal *record.Removal) bool { return removal.Item.Managed }) {
+	hasManagedType := func(removal *record.Removal) bool { return removal.Item.Managed }
+	if len(remaining) == 0 || !slices.ContainsFunc(stage, hasManagedType) {
 		return nil
 	}
 	return r.awaitInstances(ctx, remaining)
@@ -33,7 +33,8 @@ func (r *Remover) awaitInstancesAfter(ctx context.Context, stage, remaining []*r
 
 // awaitLingering reads objects until none remains. At the deadline, it names the remaining ones.
 func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, error)) error {
-	for pause, told := 100*time.Millisecond, false; ; pause = min(2*pause, safeguard.LongestPause) {
+	told := false
+	for pause := 100 * time.Millisecond; ; pause = min(2*pause, safeguard.LongestPause) {
 		objects, err := read()
 		if err != nil || len(objects) == 0 {
 			return err

@@ -51,9 +51,11 @@ func (r *Remover) readDependents(ctx context.Context, stage []*record.Removal) *
 	// For each API group, these are the namespaces of its deleted custom resources; "" for a cluster-scoped one.
 	namespaces := map[string][]string{}
 	for _, removal := range stage {
-		if id := removal.Item.ID; !object.IsBuiltin(id.Group) &&
-			!removal.Item.IsPatch && !r.Guard.StaysInCluster(removal) {
-			deps.owners[id], namespaces[id.Group] = true, append(namespaces[id.Group], id.Namespace)
+		id := removal.Item.ID
+		isOwnCustomResource := !object.IsBuiltin(id.Group) && !removal.Item.IsPatch
+		if isOwnCustomResource && !r.Guard.StaysInCluster(removal) {
+			deps.owners[id] = true
+			namespaces[id.Group] = append(namespaces[id.Group], id.Namespace)
 		}
 	}
 	if len(deps.owners) == 0 {
@@ -134,9 +136,8 @@ func (deps *dependents) isOwner(item metav1.PartialObjectMetadata, ref metav1.Ow
 func (deps *dependents) hasDependents() bool {
 	for _, items := range deps.candidates {
 		for _, item := range items {
-			if slices.ContainsFunc(item.OwnerReferences, func(ref metav1.OwnerReference) bool {
-				return deps.isOwner(item, ref)
-			}) {
+			isOwner := func(ref metav1.OwnerReference) bool { return deps.isOwner(item, ref) }
+			if slices.ContainsFunc(item.OwnerReferences, isOwner) {
 				return true
 			}
 		}
@@ -156,15 +157,19 @@ func (deps *dependents) findDoomed() lingering {
 		for in, items := range deps.candidates {
 			for _, item := range items {
 				terminating := item.DeletionTimestamp != nil
-				otherOwners := slices.DeleteFunc(slices.Clone(item.OwnerReferences), func(ref metav1.OwnerReference) bool {
+				isDeleted := func(ref metav1.OwnerReference) bool {
+					isKnownByUID := deps.gone[ref.UID] || deps.doomed[ref.UID]
 					// If an earlier run has deleted an owner, only its name is known. What it owned is terminating
 					// by now.
-					return deps.gone[ref.UID] || deps.doomed[ref.UID] || terminating && deps.isOwner(item, ref)
-				})
+					return isKnownByUID || (terminating && deps.isOwner(item, ref))
+				}
+				otherOwners := slices.DeleteFunc(slices.Clone(item.OwnerReferences), isDeleted)
+				hasDeletedOwner := len(otherOwners) < len(item.OwnerReferences)
 
 				// A candidate with another owner stays, unless it is terminating already.
-				if len(otherOwners) == 0 || terminating && len(otherOwners) < len(item.OwnerReferences) {
-					found[in.idOf(item)], deps.doomed[item.UID] = item, true
+				if len(otherOwners) == 0 || (terminating && hasDeletedOwner) {
+					found[in.idOf(item)] = item
+					deps.doomed[item.UID] = true
 				}
 			}
 		}

@@ -25,7 +25,8 @@ func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error 
 		return prepared.Send(ctx)
 	}, cluster.Conflict, cluster.Webhook, cluster.Transient)
 
-	switch id, reason := removal.Item.ID, cluster.ReasonOf(err); {
+	id := removal.Item.ID
+	switch reason := cluster.ReasonOf(err); {
 	case cluster.IsUnnamedLoss(err) && removal.Restores:
 		// For example, the former replicas of a StatefulSet with whenScaled: Delete are fewer. The second call
 		// leaves the values, and only removes our field manager.

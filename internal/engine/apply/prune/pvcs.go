@@ -47,8 +47,8 @@ func (r *Remover) deleteDetached(
 	// error.
 	var orphaned []string
 	for _, pvc := range pvcs {
-		if err := r.Access.Cluster.Delete(ctx, cluster.PVCType, id.Namespace, pvc.ID.Name, pvc.UID); err != nil &&
-			!cluster.IsGone(err) {
+		err := r.Access.Cluster.Delete(ctx, cluster.PVCType, id.Namespace, pvc.ID.Name, pvc.UID)
+		if err != nil && !cluster.IsGone(err) {
 			orphaned = append(orphaned, pvc.ID.String()+"   of "+id.String())
 		}
 	}
@@ -92,7 +92,8 @@ func detachPVCs(
 
 	// The order matters. As long as the controller acts on whenDeleted: Delete, it restores the owner references.
 	if dataOwner.Rules.DeletesPVCs() {
-		if err := s.Cluster.SetField(ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"); err != nil {
+		whenDeleted := []string{"spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"}
+		if err := s.Cluster.SetField(ctx, served, live, loss.Retain, whenDeleted...); err != nil {
 			return nil, err
 		}
 	}
@@ -110,11 +111,17 @@ func removeOwnerReferences(ctx context.Context, s *session.Access, live *unstruc
 	}
 
 	for i := range found {
+		pvc := &found[i]
+		owners := pvc.GetOwnerReferences()
+		otherOwners := withoutOwner(owners, live.GetUID())
+		if len(otherOwners) == len(owners) {
+			continue
+		}
+
 		// The controller removes its reference only from the PVCs of running Pods.
-		if otherOwners := withoutOwner(found[i].GetOwnerReferences(), live.GetUID()); len(otherOwners) < len(found[i].GetOwnerReferences()) {
-			if err := s.Cluster.SetField(ctx, cluster.PVCType, &found[i], otherOwners, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
-				return err
-			}
+		err := s.Cluster.SetField(ctx, cluster.PVCType, pvc, otherOwners, "metadata", "ownerReferences")
+		if err != nil && !cluster.IsGone(err) {
+			return err
 		}
 	}
 	return nil

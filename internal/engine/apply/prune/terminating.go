@@ -48,5 +48,6 @@ func (r *Remover) tellTerminating(ctx context.Context, waiting map[object.ID]*te
 // waited returns how long the deletion has taken, at most Timeout. It is less if the wait has ended early, as when
 // the whole operation has run out of time.
 func (r *Remover) waited() time.Duration {
-	return min(r.Timeout, r.Access.Now().Sub(r.deadline.Add(-r.Timeout)).Round(time.Second))
+	began := r.deadline.Add(-r.Timeout)
+	return min(r.Timeout, r.Access.Now().Sub(began).Round(time.Second))
 }

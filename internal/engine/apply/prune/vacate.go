@@ -32,9 +32,11 @@ func (r *Remover) vacate(
 
 	// This is a StatefulSet with whenDeleted: Delete. That policy covers only the PVCs from its
 	// volumeClaimTemplates.
-	if !slices.ContainsFunc(mounts, func(mount loss.Mount) bool { return !mount.IsTemplate() }) {
+	isOtherPVC := func(mount loss.Mount) bool { return !mount.IsTemplate() }
+	if !slices.ContainsFunc(mounts, isOtherPVC) {
 		// It has no other exclusive PVC. So if the plan has named all of these, no volume is left for a new pod.
-		if err := asUsual(); !cluster.IsUnnamedLoss(err) {
+		err := asUsual()
+		if !cluster.IsUnnamedLoss(err) {
 			return err
 		}
 	}

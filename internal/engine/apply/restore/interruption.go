@@ -50,7 +50,7 @@ func waitLimitAfter(run context.Context) (_ prune.WaitLimit, isOver func() bool)
 		}
 	})
 
-	return func(ctx context.Context) (context.Context, context.CancelFunc) {
+	limit := func(ctx context.Context) (context.Context, context.CancelFunc) {
 		limited, cancel := context.WithCancel(ctx)
 		forgetRun := context.AfterFunc(run, countDown)
 		forgetEnd := context.AfterFunc(over, cancel)
@@ -59,5 +59,6 @@ func waitLimitAfter(run context.Context) (_ prune.WaitLimit, isOver func() bool)
 			forgetEnd()
 			cancel()
 		}
-	}, func() bool { return over.Err() != nil }
+	}
+	return limit, func() bool { return over.Err() != nil }
 }

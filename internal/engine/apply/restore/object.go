@@ -138,8 +138,10 @@ func operationsFor(live *unstructured.Unstructured, wanted map[string]any) []clu
 func differences(path string, is, wanted map[string]any, except ...string) []cluster.Operation {
 	var operations []cluster.Operation
 	for key, value := range wanted {
-		if current, has := is[key]; !slices.Contains(except, key) &&
-			(!has || !equality.Semantic.DeepEqual(current, value)) {
+		if slices.Contains(except, key) {
+			continue
+		}
+		if current, has := is[key]; !has || !equality.Semantic.DeepEqual(current, value) {
 			operations = append(operations, cluster.Operation{
 				Op:    "add",
 				Path:  path + jsonvalue.Escape(key),

@@ -49,9 +49,11 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	rec.Holder = failed.Holder
 	rec.ProviderVersion = failed.ProviderVersion
 	rec.HasBackup = true
-	rec.Namespaces, rec.Generated = failed.Namespaces, generated.Restored(rec.Generated, failed.Generated)
+	rec.Namespaces = failed.Namespaces
+	rec.Generated = generated.Restored(rec.Generated, failed.Generated)
 	rec.HelmGeneratedFields = generated.RestoredFields(rec.HelmGeneratedFields, failed.HelmGeneratedFields)
-	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloneMaskedValues(rec.MaskedValues)
+	rec.Inventory = slices.Clone(rec.Inventory)
+	rec.MaskedValues = cloneMaskedValues(rec.MaskedValues)
 
 	for _, o := range r.former {
 		switch item := rec.Find(o.change.ID); {
@@ -102,7 +104,8 @@ func (r *Outcome) unfinishedRecord(failed *record.Record) *record.Record {
 	rec := *failed
 	rec.Phase = record.Error
 	rec.Reason = record.ReasonRollingBack
-	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloneMaskedValues(rec.MaskedValues)
+	rec.Inventory = slices.Clone(rec.Inventory)
+	rec.MaskedValues = cloneMaskedValues(rec.MaskedValues)
 
 	for _, o := range r.former {
 		if o.settled && !o.ended {
@@ -127,10 +130,9 @@ func copyItem(from, to *record.Record, key string) {
 		return
 	}
 
-	to.Inventory = append(
-		slices.DeleteFunc(to.Inventory, func(old record.Item) bool { return old.ID == item.ID }),
-		*item,
-	)
+	to.Inventory = slices.DeleteFunc(to.Inventory, func(old record.Item) bool { return old.ID == item.ID })
+	to.Inventory = append(to.Inventory, *item)
+
 	delete(to.MaskedValues, key)
 	if leaves := from.MaskedValues[key]; leaves != nil {
 		to.MaskedValues[key] = leaves
@@ -155,9 +157,12 @@ func (r *Outcome) State(rec *record.Record) record.State {
 	changes := maps.Clone(r.backup.Changes)
 	before := r.backup.Record.Keys()
 	for _, item := range rec.Inventory {
-		// Such an item comes from the failed update. Planned is empty if the object was never applied.
-		if was := before[item.Key]; item.Planned != "" && (was == nil || was.Planned != item.Planned) {
-			objects[item.Key], changes[item.Key] = item.Planned, item.Changed
+		was := before[item.Key]
+		isFromFailedUpdate := was == nil || was.Planned != item.Planned
+		// Planned is empty if the object was never applied.
+		if item.Planned != "" && isFromFailedUpdate {
+			objects[item.Key] = item.Planned
+			changes[item.Key] = item.Changed
 		}
 	}
 

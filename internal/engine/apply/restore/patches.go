@@ -29,10 +29,11 @@ func (b *Backup) savePatch(
 	ctx context.Context, owner component.Owner, change *decide.Change, backup *record.Backup,
 ) error {
 	before := backup.Record.Find(change.ID)
-	// Without Undo, the component had not patched the object before the update. A saved patch is never replaced,
-	// because a killed run may have changed the object since.
-	if change.Action != decide.Patch || change.Unreadable ||
-		before == nil || before.Undo == nil || backup.Patches[before.Key] != nil {
+	// The patch of an object that cannot be read yet is saved later, by Extend.
+	patchesNow := change.Action == decide.Patch && !change.Unreadable
+	wasPatched := before != nil && before.Undo != nil
+	// A saved patch is never replaced, because a killed run may have changed the object since.
+	if !patchesNow || !wasPatched || backup.Patches[before.Key] != nil {
 		return nil
 	}
 
@@ -79,9 +80,8 @@ func (r *Rollback) restorePatches(ctx context.Context) error {
 			continue
 		}
 
-		served, err := r.Access.Cluster.Catalog.AnyTypeFor(
-			ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind),
-		)
+		gvk := schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind)
+		served, err := r.Access.Cluster.Catalog.AnyTypeFor(ctx, gvk)
 		if err != nil {
 			return err
 		}
@@ -111,9 +111,11 @@ func (r *Rollback) formerPatch(
 	ctx context.Context, item *record.Item,
 ) (content map[string]any, differs bool, _ error) {
 	before := r.Backup.Record.Find(item.ID)
-	if item.Undo == nil || before == nil || before.Undo == nil {
+	isPatched := item.Undo != nil
+	wasPatched := before != nil && before.Undo != nil
+	if !isPatched || !wasPatched {
 		// Either the object is not patched, or the update has patched it for the first time, which is taken back.
-		return nil, item.Undo != nil, nil
+		return nil, isPatched, nil
 	}
 
 	former := r.Backup.Patches[before.Key]
@@ -126,7 +128,7 @@ func (r *Rollback) formerPatch(
 	if err != nil || !exists || bytes.Equal(current, former) {
 		return nil, false, err
 	}
-	if kjson.Unmarshal(former, &content) != nil {
+	if err := kjson.Unmarshal(former, &content); err != nil {
 		return nil, false, fmt.Errorf("%s: its previous patch cannot be read", item.ID)
 	}
 	return content, true, nil

@@ -39,9 +39,8 @@ func (r *Rollback) startStopped(ctx context.Context) error {
 
 // formerOf returns the entry of a workload in the outcome. It adds one if the update has not changed the workload.
 func (r *Rollback) formerOf(ctx context.Context, before *decide.Change) (*formerObject, error) {
-	if at := slices.IndexFunc(r.outcome.former, func(o *formerObject) bool {
-		return o.change.ID == before.ID
-	}); at >= 0 {
+	at := slices.IndexFunc(r.outcome.former, func(o *formerObject) bool { return o.change.ID == before.ID })
+	if at >= 0 {
 		return r.outcome.former[at], nil
 	}
 

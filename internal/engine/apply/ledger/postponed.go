@@ -13,6 +13,8 @@ func (l *Ledger) Live() observe.LiveObjects { return l.live }
 // one. Terraform requires the planned values in the state, so "changes" gets the entry only from the next refresh.
 func (l *Ledger) Postpone(removal *record.Removal, apply int64) {
 	if item := l.item(removal.Item.ID); item != nil {
-		item.Postponed, item.Phase, item.Changed = true, record.ItemReady, overview.Entry{Verb: overview.KeptForPods, Apply: apply}.String()
+		item.Postponed = true
+		item.Phase = record.ItemReady
+		item.Changed = overview.Entry{Verb: overview.KeptForPods, Apply: apply}.String()
 	}
 }

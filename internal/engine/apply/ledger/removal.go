@@ -18,8 +18,12 @@ func (l *Ledger) BeginRemoval(
 	// interruption, the next plan can then name them again, although their StatefulSets are gone.
 	for _, data := range namedLosses {
 		namespace := l.item(object.ID{Kind: object.NamespaceKind.Kind, Name: data.ID.Namespace})
-		if data.ID.GroupKind() == object.PVCKind && namespace != nil &&
-			namedLosses.Has(loss.Data{ID: namespace.ID}) && !namespace.NamedPVCs.Has(data) {
+		if data.ID.GroupKind() != object.PVCKind || namespace == nil {
+			continue
+		}
+
+		isNamespaceNamed := namedLosses.Has(loss.Data{ID: namespace.ID})
+		if isNamespaceNamed && !namespace.NamedPVCs.Has(data) {
 			// The entry may share the slice with the record that the plan has read.
 			namespace.NamedPVCs = append(slices.Clip(namespace.NamedPVCs), data)
 		}

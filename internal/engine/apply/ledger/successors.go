@@ -33,10 +33,9 @@ func (l *Ledger) PendingRecreations() map[object.ID]*unstructured.Unstructured {
 func (l *Ledger) SetSuccessor(id object.ID, obj *unstructured.Unstructured) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.record.PendingRecreations = slices.DeleteFunc(slices.Clone(l.record.PendingRecreations),
-		func(old record.Successor) bool {
-			return object.IDOf(old.Object) == id
-		})
+
+	hasSameID := func(old record.Successor) bool { return object.IDOf(old.Object) == id }
+	l.record.PendingRecreations = slices.DeleteFunc(slices.Clone(l.record.PendingRecreations), hasSameID)
 	if obj == nil {
 		return
 	}

@@ -87,9 +87,8 @@ func (all backends) neededBy(batch, written []*decide.Change) []object.ID {
 	for _, change := range written {
 		// A custom resource of an aggregated API needs the APIService itself, besides the workloads behind it.
 		servesGroup := change.ID.GroupKind() == object.APIServiceKind && groups[servedGroup(change)]
-		if servesGroup || slices.ContainsFunc(all, func(b backend) bool {
-			return b.isCalledFor(groups) && b.runsIn(change)
-		}) {
+		isCalledAndRunsHere := func(b backend) bool { return b.isCalledFor(groups) && b.runsIn(change) }
+		if servesGroup || slices.ContainsFunc(all, isCalledAndRunsHere) {
 			needed = append(needed, change.ID)
 		}
 	}

@@ -82,7 +82,8 @@ func (b *builder) addHooks() {
 // hook first.
 func (b *builder) endEvents() {
 	for _, e := range b.events {
-		if e.hooks[len(e.hooks)-1].Policies.ApplyOrder == b.wave.Order {
+		lastHook := e.hooks[len(e.hooks)-1]
+		if lastHook.Policies.ApplyOrder == b.wave.Order {
 			deleted := temporary(e.hooks)
 			slices.Reverse(deleted)
 			b.steps = append(b.steps, Step{Kind: EndEvent, Wave: b.wave, Event: e.name, Changes: deleted})

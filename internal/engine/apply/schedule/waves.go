@@ -84,7 +84,8 @@ func stagesOf(changes []*decide.Change) []Stage {
 		}
 
 		batch := &(*stage)[len(*stage)-1]
-		*batch, last = append(*batch, change), turn
+		*batch = append(*batch, change)
+		last = turn
 	}
 	return stages
 }

@@ -57,8 +57,9 @@ func (b *Budget) Repeat(
 	var reported cluster.Reason
 	return cluster.Repeat(untilDeadline, retries, func() (*unstructured.Unstructured, error) {
 		written, err := write()
-		if reason := cluster.ReasonOf(err); err != nil && reason != reported &&
-			(cluster.IsOutage(err) || reason == cluster.Webhook) {
+		reason := cluster.ReasonOf(err)
+		isUnanswered := err != nil && (cluster.IsOutage(err) || reason == cluster.Webhook)
+		if isUnanswered && reason != reported {
 			reported = reason
 			b.sink.Emit(untilDeadline, progress.Retrying(err))
 		}
@@ -68,10 +69,8 @@ func (b *Budget) Repeat(
 
 // RetryOutage retries a request during an outage of the API server, which includes transient errors.
 func (b *Budget) RetryOutage(ctx context.Context, request func() error) error {
-	_, err := b.Repeat(ctx, cluster.RetryPolicy{cluster.Unreachable: b.access.Outage},
-		func() (*unstructured.Unstructured, error) {
-			return nil, request()
-		})
+	retries := cluster.RetryPolicy{cluster.Unreachable: b.access.Outage}
+	_, err := b.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) { return nil, request() })
 	return b.access.ConnectionError(err)
 }
 

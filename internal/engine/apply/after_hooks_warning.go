@@ -28,7 +28,9 @@ func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
 	for _, change := range stopped {
 		// Replicas that the manifest does not fix always need the user. Fixed ones are set when the next apply
 		// continues the update, and a manifest with zero replicas means the workload to be down.
-		if replicas, fixed := change.FixedReplicas(); !fixed || isFinal && replicas > 0 {
+		replicas, fixed := change.FixedReplicas()
+		lacksFixedReplicas := isFinal && replicas > 0
+		if !fixed || lacksFixedReplicas {
 			lines = append(lines, fmt.Sprintf(" %s   %s", change.ID, fault.ScaleCommand(change.ID, "NUMBER")))
 		}
 	}

@@ -79,8 +79,8 @@ func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObject
 func (d *deletion) passwordSecretsToKeep(live observe.LiveObjects) []object.ID {
 	hasVolumes := slices.ContainsFunc(d.ledger.Record().Inventory, func(item record.Item) bool {
 		// A custom resource is only in toKeep if it owns PVCs.
-		return object.HasVolumes(item.ID.GroupKind()) ||
-			loss.IsCustom(item.ID.GroupKind()) && slices.Contains(d.toKeep, item.ID)
+		kind := item.ID.GroupKind()
+		return object.HasVolumes(kind) || (loss.IsCustom(kind) && slices.Contains(d.toKeep, item.ID))
 	})
 
 	switch {

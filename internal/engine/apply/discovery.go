@@ -26,10 +26,10 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 	catalog := r.access.Cluster.Catalog
 	var written, former []object.Manifest
 	for _, change := range r.plan.Checked.Changes {
-		// The apply has not written the manifests of these objects, or has written only a part. A purged one is gone
-		// again.
-		if change.Action == decide.Keep || change.KeepsContent() || change.IsPatch() ||
-			change.Policies.PurgeOrder != nil {
+		// The apply has not written the manifest of such an object, or has written only a part.
+		lacksManifest := change.Action == decide.Keep || change.KeepsContent() || change.IsPatch()
+		isDeletedAgain := change.Policies.PurgeOrder != nil
+		if lacksManifest || isDeletedAgain {
 			continue
 		}
 		written = append(written, object.Manifest{Object: change.Object})
@@ -50,8 +50,9 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 		pending = slices.DeleteFunc(pending, func(gvk schema.GroupVersionKind) bool {
 			_, err := catalog.TypeFor(ctx, gvk)
 			_, wanted := defined[gvk]
+			isListed := err == nil
 			// Discovery is up to date for the kind, or the login has expired, so that waiting is of no use.
-			return (err == nil) == wanted || cluster.IsLoggedOut(err)
+			return isListed == wanted || cluster.IsLoggedOut(err)
 		})
 		if len(pending) == 0 {
 			return nil

@@ -19,7 +19,9 @@ import (
 // withHookSteps returns the changes of a plan, with one change for each step of a hook. A plan has one change for each
 // object, but a hook for pre-install and post-install runs twice.
 func withHookSteps(p *plan.Plan) []*decide.Change {
-	hooks, stamper := p.Preview.Planned.Hooks, p.Preview.Stamper()
+	hooks := p.Preview.Planned.Hooks
+	stamper := p.Preview.Stamper()
+
 	var changes []*decide.Change
 	for _, planned := range p.Checked.Changes {
 		if planned.Hook == nil && !planned.Rerun {
@@ -49,13 +51,19 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 				stamper.Stamp(hook.Want), runOf(planned, hook.Event), p.Preview.Planned.Revision)
 			want.Policies.ApplyOrder = hook.Policies.ApplyOrder
 
-			// A step that an earlier attempt has finished is not due. Drifted is about the planned object, and would
-			// make a hook run again that has already started.
-			step.Want, step.Event, step.Rerun, step.Action, step.Drifted = &want, hook.Event, hooks.IsDue(hook), action, false
+			step.Want = &want
+			step.Event = hook.Event
+			// A step that an earlier attempt has finished is not due.
+			step.Rerun = hooks.IsDue(hook)
+			step.Action = action
+			// Drifted is about the planned object, and would make a hook run again that has already started.
+			step.Drifted = false
+
 			if step.Rerun && action == decide.Adopt {
 				action = decide.Update // Only the first write adopts the object.
 			}
-			changes, isAmongSteps = append(changes, &step), isAmongSteps || !hook.IsHookWithSharedID()
+			changes = append(changes, &step)
+			isAmongSteps = isAmongSteps || !hook.IsHookWithSharedID()
 		}
 
 		// The object still needs a change of its own. Either it is a hook that has no step in this apply, or it
@@ -99,8 +107,9 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 
 	// The earlier hooks are only deleted if this one has failed: not after its success, a timeout or Ctrl-C.
 	err := r.await(ctx, step)
-	if notReady, ok := errors.AsType[*fault.NotReadyError](err); !ok || !notReady.Failed ||
-		ctx.Err() != nil || len(step.Earlier) == 0 {
+	notReady, isNotReady := errors.AsType[*fault.NotReadyError](err)
+	hasFailed := isNotReady && notReady.Failed
+	if !hasFailed || ctx.Err() != nil || len(step.Earlier) == 0 {
 		return err
 	}
 
@@ -132,7 +141,9 @@ func (r *rollout) deleteHooks(ctx context.Context, hooks []*decide.Change) error
 		if hook.IsHookWithSharedID() {
 			onDeleted = func(*record.Removal) {} // The entry belongs to the other object.
 		}
-		if err := r.remover.Run(ctx, []*record.Removal{{Item: *item}}, r.budget.Deadline(), onDeleted); err != nil {
+
+		removals := []*record.Removal{{Item: *item}}
+		if err := r.remover.Run(ctx, removals, r.budget.Deadline(), onDeleted); err != nil {
 			return err
 		}
 	}

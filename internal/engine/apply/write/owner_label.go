@@ -24,6 +24,7 @@ import (
 func (w *Writer) ensureOwnerLabel(
 	ctx context.Context, change *decide.Change, written *unstructured.Unstructured,
 ) *unstructured.Unstructured {
+	// An object that the component only patches, shares or waits for is not meant to have the label.
 	if change.IsOwnedByOthers() || w.owns(written) {
 		return written
 	}
@@ -50,6 +51,7 @@ func (w *Writer) ensureOwnerLabel(
 	}
 
 	if !w.owns(patched) {
+		// Admission has changed the label in the patch, too.
 		w.Mislabelled.add(change.ID, problem)
 	}
 	return patched

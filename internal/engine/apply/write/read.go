@@ -41,6 +41,7 @@ func (w *Writer) get(ctx context.Context, change *decide.Change) (*unstructured.
 		})
 		return live, err
 	})
+	// For example, the conversion webhook of the kind still does not answer.
 	if observe.IsUnreadable(change.ID.GroupKind(), err) {
 		return nil, &fault.ObjectError{
 			ID:     change.ID,

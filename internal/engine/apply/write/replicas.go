@@ -42,12 +42,15 @@ func (w *Writer) ApplyExceptReplicas(
 func (w *Writer) Scale(
 	ctx context.Context, change *decide.Change, replicas int64,
 ) (*unstructured.Unstructured, error) {
-	sent := false // A request can succeed although its answer is lost.
+	// A request can succeed although its answer is lost. The next attempt then finds the replicas set, and only sent
+	// tells that this call has changed them.
+	sent := false
 	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 		live, err := w.Access.Get(ctx, change.Type, change.ID)
 		if err != nil || live == nil || live.GetUID() != change.Live.GetUID() {
 			return nil, err
 		}
+		// An object without spec.replicas cannot be scaled, because SetField only replaces an existing field.
 		if running, set := object.ReplicasOf(live.Object); !set || running == replicas {
 			return live, nil
 		}

@@ -37,10 +37,11 @@ func (w *Writer) retryPolicy(change *decide.Change) cluster.RetryPolicy {
 		retries[cluster.Invalid] = settlingGrace
 	}
 	if change.NeedsFirst != nil {
-		// The object needs an earlier one, as a binding needs its role. Admission reads that one from a cache.
+		// NeedsFirst is an object that has to be written earlier, such as the role of a binding. Admission reads it
+		// from a cache, which may lag behind.
 		retries[cluster.Denied] = settlingGrace
 		if change.NeedsFirst.GroupKind() == cluster.ServiceType.GVK.GroupKind() {
-			// A quota may still count the load balancer that this Service gives up.
+			// The earlier object is a Service that gives up its load balancer. A quota may still count that.
 			retries[cluster.Denied] = quotaGrace
 		}
 	}

@@ -14,6 +14,7 @@ import (
 // counts says how many pods are available. It is false if the user has a rule for the object's status.
 func (t *Target) LacksOnlySomeNodes() (counts string, ok bool) {
 	isDaemonSet := t.Change.ID.GroupKind() == object.DaemonSetKind && t.last != nil
+	// A new spec may itself be why pods are missing. A DaemonSet that is ready or has failed needs no exception.
 	if !isDaemonSet || t.newSpec || t.Result.State != status.InProgress {
 		return "", false
 	}
@@ -35,6 +36,7 @@ func (t *Target) LacksOnlySomeNodes() (counts string, ok bool) {
 	return fmt.Sprintf("Available: %d/%d", available, wanted), true
 }
 
+// hasUsersRule reports whether the user has said when an object is ready, or when it has failed.
 func hasUsersRule(hints status.Hints) bool {
 	return hasReadinessRule(hints) || hints.FailedWhen != "" || hints.Provider.FailedWhen != ""
 }

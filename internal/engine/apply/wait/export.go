@@ -20,6 +20,7 @@ func (w *Waiter) Export(
 	if err != nil {
 		return "", err
 	}
+	// Usually, the field exists by now, and no watch is necessary.
 	if live != nil {
 		if value := export.ValueIn(live.Object); value != "" {
 			return value, nil
@@ -38,6 +39,7 @@ func (w *Waiter) Export(
 	for e := range events {
 		switch {
 		case e.Type == cluster.Refused:
+			// The user may not list the object, or the login has expired.
 			return "", w.Access.ConnectionError(fmt.Errorf("watching %s: %w", change.ID, e.Err))
 		case e.Type == cluster.Changed:
 			if value := export.ValueIn(e.Object.Object); value != "" {

@@ -20,10 +20,12 @@ var unanswered = status.Result{State: status.InProgress, Message: "its operator 
 // condition. The CRD must declare conditions. It is false if the type has no CRD, or if the provider cannot read it.
 func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstructured.Unstructured) bool {
 	isNew := t.Change.Action == decide.Create || t.Change.Action == decide.Recreate
+	// MayGetConditions selects a custom resource that only looks ready because it has no condition yet.
 	if !isNew || !status.MayGetConditions(live, t.hints) {
 		return false
 	}
 
+	// The answer is remembered for the run. An error is not, and counts as false.
 	s := w.Access.AsProvider()
 	served := t.Change.Type
 	declares, _ := s.Known.DeclaresConditions.LoadOrMake(served.GVK, func() (bool, error) {
@@ -47,6 +49,10 @@ func (t *Target) update(live *unstructured.Unstructured) {
 	t.last = live
 	t.Result = t.earlierFailure.Tolerate(live, status.Of(live, t.hints))
 
+	// In each of these cases, the object is ready by a status that its controller may be about to replace:
+	//   - A new custom resource has no condition yet.
+	//   - A written object may have an old status, such as the report of a pause that the write has ended.
+	//   - A known operator may have written the status for the former spec.
 	switch {
 	case t.expectsCondition && status.MayGetConditions(live, t.hints),
 		t.written && status.MayBeStale(live, t.hints),
@@ -72,8 +78,8 @@ func (t *Target) startGrace(grace time.Duration) {
 	t.graceEnd = time.Now().Add(min(grace, time.Until(t.Deadline)*3/4))
 }
 
-// due returns when the wait for the object ends.
-func (t *Target) due() time.Time {
+// dueTime returns when the wait for the object ends.
+func (t *Target) dueTime() time.Time {
 	if t.Result == unanswered {
 		return t.graceEnd
 	}

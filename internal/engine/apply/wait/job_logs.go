@@ -58,8 +58,8 @@ func (w *Waiter) keepLogs(ctx context.Context, t *Target, namespace, selector st
 // losesPods reports whether an object is a Job whose pods can still run when it fails: at its deadline, or after too
 // many restarts in place. Kubernetes deletes such pods, and their logs with them.
 func losesPods(obj *unstructured.Unstructured) bool {
-	_, limited, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "activeDeadlineSeconds")
+	_, hasDeadline, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "activeDeadlineSeconds")
 	policy, _, _ := unstructured.NestedString(obj.Object, "spec", "template", "spec", "restartPolicy")
 	restartsInPlace := policy == string(corev1.RestartPolicyOnFailure)
-	return obj.GroupVersionKind().GroupKind() == object.JobKind && (limited || restartsInPlace)
+	return obj.GroupVersionKind().GroupKind() == object.JobKind && (hasDeadline || restartsInPlace)
 }

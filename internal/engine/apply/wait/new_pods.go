@@ -20,6 +20,7 @@ import (
 // cannot tell, because the pods of a former revision may be failing for the reason that the apply corrects.
 func newPods(ctx context.Context, s *session.Access, t *Target) []*corev1.Pod {
 	live := t.last
+	// The object does not exist, or belongs to somebody else.
 	if live == nil || t.isAwaitedOrPatched() {
 		return nil
 	}
@@ -38,6 +39,7 @@ func newPods(ctx context.Context, s *session.Access, t *Target) []*corev1.Pod {
 	if owner == nil {
 		return nil
 	}
+
 	pods, _ := diagnosis.ListPods(ctx, s, live.GetNamespace(), selector) // The explanation reports missing permissions.
 	return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool { return !metav1.IsControlledBy(pod, owner) })
 }

@@ -31,6 +31,8 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 		w.Sink.Emit(ctx, progress.Waiting("only for the status of %s: no permission to list its pods", id))
 		return nil, nil
 	}
+
+	// RemainingPods leaves out the pods of other workloads, and ended ones that Kubernetes keeps, such as evicted pods.
 	remaining := diagnosis.RemainingPods(id, pods)
 	if err != nil || len(remaining) == 0 {
 		return nil, w.Access.ConnectionError(err) // It passes nil on.
@@ -55,6 +57,7 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 		return nil, w.Access.ConnectionError(err)
 	}
 
+	// The deadline or an interruption has ended the wait.
 	t.Result = status.Result{State: status.InProgress, Message: diagnosis.TerminatingPods(remaining)}
 	return t, ErrNotReady
 }

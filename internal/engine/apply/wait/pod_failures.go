@@ -87,6 +87,7 @@ func (f *podFailures) whyHopeless(pods []*corev1.Pod, now time.Time, limit time.
 			}
 
 			key := troubleKey{pod.UID, container.Name, troubleOf(container)}
+			// The containers of a pod that is terminating or has ended do not count.
 			if key.trouble == "" || !isTroubled(pod) {
 				continue
 			}
@@ -94,13 +95,13 @@ func (f *podFailures) whyHopeless(pods []*corev1.Pod, now time.Time, limit time.
 				f.since[key] = now
 			}
 
-			said := fmt.Sprintf("container %s of pod %s %s", container.Name, pod.Name, key.trouble)
+			description := fmt.Sprintf("container %s of pod %s %s", container.Name, pod.Name, key.trouble)
 			switch {
 			case key.trouble == invalidImage:
 				// No retry can repair that, so it needs no timeout.
-				return said
+				return description
 			case limit > 0 && now.Sub(f.since[key]) >= limit:
-				return fmt.Sprintf("%s for %s (pod_failure_timeout)", said, phrase.ShortDuration(limit))
+				return fmt.Sprintf("%s for %s (pod_failure_timeout)", description, phrase.ShortDuration(limit))
 			}
 		}
 	}
@@ -147,6 +148,7 @@ func (w *Waiter) Sooner(ctx context.Context, unready []*Target) []string {
 
 	ctx, cancel := context.WithTimeout(ctx, diagnosis.ExplainTime)
 	defer cancel()
+	// Only as many objects are looked at as the error explains.
 	for _, t := range unready[:min(len(unready), fault.ExplainLimit)] {
 		if slices.ContainsFunc(newPods(ctx, w.Access, t), isTroubled) {
 			return []string{"", " To fail sooner when a pod cannot pull its image or keeps crashing, set pod_failure_timeout."}

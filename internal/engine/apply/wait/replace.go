@@ -31,39 +31,43 @@ type stuckPods struct {
 	forbidden bool
 }
 
-// replaceStuck deletes the stuck pods of a StatefulSet. It sends no request while the status rules them
-// out. A failure does not end the wait, because the user can still delete the pods.
+// replaceStuck deletes the stuck pods of a StatefulSet: unready pods of a superseded revision, which Kubernetes never
+// replaces. It sends no request while the status rules them out. A failure does not end the wait, because the user can
+// still delete the pods.
 func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
-	r := &t.stuckPods
-	// The pods of a StatefulSet that the component only waits for are not ours to delete.
-	if t.Change.Action == decide.Await || time.Since(r.lastRead) < readPodsEvery {
+	stuck := &t.stuckPods
+	// The pods of a StatefulSet that the component only waits for are not ours to delete. Those of a patched one are,
+	// because a bad patch may have blocked it.
+	if t.Change.Action == decide.Await || time.Since(stuck.lastRead) < readPodsEvery {
 		return
 	}
 	if !statefulSetOf(t.last).mayBeStuck() {
 		// Earlier advice is out of date, for example because the user has deleted the pod.
-		r.advice = nil
-		r.forbidden = false
+		stuck.advice = nil
+		stuck.forbidden = false
 		return
 	}
-	if r.forbidden {
+	if stuck.forbidden {
+		// The user may not list or delete pods, and the advice from that attempt stands.
 		return
 	}
 
 	ctx, cancel := context.WithDeadline(ctx, t.Deadline)
 	defer cancel()
-	r.lastRead = time.Now()
-	r.advice = nil
+	stuck.lastRead = time.Now()
+	stuck.advice = nil
 	pods, err := w.readStuck(ctx, t)
 	if isForbidden(err) {
-		r.forbidden = true
-		r.advise(
+		stuck.forbidden = true
+		stuck.advise(
 			"The provider has no permission to look for pods of a superseded revision. If one is not ready, delete it:",
 			t.Change.ID.Namespace, "NAME",
 		)
 	}
 
 	for _, pod := range pods {
-		if !slices.Contains(r.deleted, pod.Name) {
+		// The pod that replaces a deleted one has the same name. This wait leaves it alone, even if it is stuck, too.
+		if !slices.Contains(stuck.deleted, pod.Name) {
 			w.deleteStuck(ctx, t, pod)
 		}
 	}
@@ -82,10 +86,10 @@ func (w *Waiter) Unblock(ctx context.Context, targets []*Target) {
 		set := statefulSetOf(t.last)
 		// Until the controller has seen the rollback, the status cannot rule out a stuck pod.
 		mayBeBlocked := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation
-		r := &t.stuckPods
-		isDealtWith := len(r.deleted) > 0 || len(r.advice) > 0
+		stuck := &t.stuckPods
+		isDealtWith := len(stuck.deleted) > 0 || len(stuck.advice) > 0
 		if mayBeBlocked && !isDealtWith {
-			r.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:",
+			stuck.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:",
 				t.Change.ID.Namespace, "NAME")
 		}
 	}
@@ -113,26 +117,26 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 	read.SetUID(pod.UID)
 	read.SetResourceVersion(pod.ResourceVersion)
 
-	r := &t.stuckPods
+	stuck := &t.stuckPods
 	id := object.ID{Kind: object.PodKind.Kind, Namespace: pod.Namespace, Name: pod.Name}
 	err := w.Access.Cluster.DeleteUnchanged(ctx, cluster.PodType, read, cluster.Background)
 	switch {
 	case err == nil:
-		r.deleted = append(r.deleted, pod.Name)
+		stuck.deleted = append(stuck.deleted, pod.Name)
 		w.Sink.Emit(ctx, progress.PodDeleted(id.String(), t.Change.ID.String()))
 	case ctx.Err() == nil && !cluster.IsGone(err) && cluster.ReasonOf(err) != cluster.Conflict:
 		// The user has to act. That is not so if the pod is gone or has changed, or if the wait has just ended.
-		r.forbidden = isForbidden(err)
+		stuck.forbidden = isForbidden(err)
 		why := fmt.Sprintf("Pod %s belongs to a superseded revision, and blocks the update. The provider could not delete it: %s. "+
 			"Delete it yourself:", pod.Name, w.Access.ServerText(id, err))
-		r.advise(why, pod.Namespace, pod.Name)
+		stuck.advise(why, pod.Namespace, pod.Name)
 		w.Sink.Emit(ctx, progress.Waiting("for %s, which the provider could not delete: %s",
 			id, deleteCommand(pod.Namespace, pod.Name)))
 	}
 }
 
-func (r *stuckPods) advise(why, namespace, pod string) {
-	r.advice = append(r.advice, "   "+why, "     "+deleteCommand(namespace, pod))
+func (stuck *stuckPods) advise(why, namespace, pod string) {
+	stuck.advice = append(stuck.advice, "   "+why, "     "+deleteCommand(namespace, pod))
 }
 
 // deleteCommand returns the command with which the user deletes a pod. It has --wait=false, because kubectl can

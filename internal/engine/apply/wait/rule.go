@@ -9,6 +9,7 @@ import (
 // ruleLines name the built-in rule by which a custom resource is not ready, and say how to override it.
 func ruleLines(t *Target) []string {
 	if t.last == nil {
+		// The object does not exist, so no rule has judged it.
 		return nil
 	}
 	rule := status.WaitingRule(t.last, t.hints)

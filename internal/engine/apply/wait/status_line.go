@@ -40,6 +40,7 @@ func (l *statusLine) tell(ctx context.Context) {
 
 	first := unready[0]
 	if first != l.subject {
+		// The line is about another object now, so the known cause no longer fits.
 		l.subject = first
 		l.cause = ""
 		l.lastRead = time.Time{}
@@ -60,11 +61,11 @@ func (l *statusLine) tell(ctx context.Context) {
 
 	reason := cmp.Or(l.cause, strings.TrimSuffix(first.Result.Message, "."))
 	l.waiter.Sink.Emit(ctx, progress.Pending("%s. %s: %s",
-		position(l.options, len(l.targets), len(unready)), first.Change.ID, reason))
+		progressText(l.options, len(l.targets), len(unready)), first.Change.ID, reason))
 }
 
-// position says how far a wait has come.
-func position(options Options, targets, unready int) string {
+// progressText says how far a wait has come.
+func progressText(options Options, targets, unready int) string {
 	wave := options.Wave
 	if wave.Event != "" {
 		// This is a Helm hook.
@@ -76,6 +77,7 @@ func position(options Options, targets, unready int) string {
 	text := fmt.Sprintf("%d of %s ready", total-options.Later-unready, phrase.Counted(total, "object", "objects"))
 	switch {
 	case options.OutwaitFailures:
+		// Only a rollback sets this option.
 		return "rollback: " + text
 	case wave.Total > 1:
 		return wave.String() + ": " + text

@@ -13,7 +13,7 @@ func TestPosition(t *testing.T) {
 		"waiting for the pre-install hook 1 of 2": {Wave: progress.Wave{Event: "pre-install", Number: 1, Total: 2}},
 		"rollback: 1 of 2 objects ready":          {OutwaitFailures: true},
 	} {
-		if got := position(options, 2, 1); got != want {
+		if got := progressText(options, 2, 1); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -64,6 +64,7 @@ func (w *Waiter) Target(
 	}
 
 	if !t.isAwaitedOrPatched() {
+		// A PVC whose storage class has WaitForFirstConsumer is not bound before a pod uses it.
 		t.hints.BindsLate, err = diagnosis.BindsLate(ctx, w.Access, live)
 		t.labelOverwritten = w.Access.OwnerLabels().OwnerOf(live).Hash != w.Owner.Hash
 	}
@@ -72,6 +73,7 @@ func (w *Waiter) Target(
 	t.expectsCondition = w.expectsConditions(ctx, t, live)
 	t.written = change.Action != decide.Keep && change.Action != decide.Await
 	t.newSpec = t.written && hasNewSpec(change.Live, live)
+	// change.Live is the object from before the write. A failure that it had then does not end the wait.
 	t.earlierFailure = status.RecoverableFailure(change.Live, t.hints)
 	t.update(live)
 	return t, err

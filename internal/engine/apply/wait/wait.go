@@ -365,8 +365,8 @@ func statuses(pending map[object.ID]*Target) []string {
 func earliestDue(pending map[object.ID]*Target) time.Time {
 	var first time.Time
 	for _, t := range pending {
-		if first.IsZero() || t.due().Before(first) {
-			first = t.due()
+		if first.IsZero() || t.dueTime().Before(first) {
+			first = t.dueTime()
 		}
 	}
 	return first

@@ -14,10 +14,13 @@ import (
 // The Namespace that holds the record is deleted after the record. After an interruption in between, nothing would
 // remember these PVCs.
 func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Removal) error {
+	// NamedPVCs are those whose loss the plan has announced. They stay if the Namespace is orphaned, or moves to
+	// another component.
 	if len(namespace.Item.NamedPVCs) == 0 || r.Guard.StaysInCluster(namespace) {
 		return nil
 	}
 
+	// FindApproved adds those of them that still exist, and are not terminating.
 	remaining := loss.DataOwner{ID: namespace.Item.ID}
 	err := new(cluster.PVCLists).FindApproved(ctx, r.Access.Cluster, &remaining, namespace.Item.NamedPVCs)
 	if err != nil || len(remaining.PVCs) == 0 {
@@ -36,7 +39,7 @@ func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Remo
 
 	for _, pvc := range remaining.AllPVCs() {
 		err := r.Access.Cluster.Delete(ctx, cluster.PVCType, pvc.ID.Namespace, pvc.ID.Name, pvc.UID)
-		// A PVC that the API server refuses to delete is left to its Namespace.
+		// Only an interruption or an outage is an error. After any other, the PVC is deleted with its Namespace.
 		if err != nil && (ctx.Err() != nil || cluster.IsOutage(err)) {
 			return r.Access.ConnectionError(fmt.Errorf("deleting %s: %w", pvc.ID, err))
 		}

@@ -41,6 +41,7 @@ func neededByFinalizers(removals []*record.Removal, live observe.LiveObjects) ma
 		deletedFirst := finalizedAndDependents(wave, live)
 		for _, removal := range wave {
 			id := removal.Item.ID
+			// deletedFirst is empty if no operator has to clean up in this wave.
 			followsFinalized := len(deletedFirst) > 0 && !deletedFirst[id]
 			hasOwnFinalizer := live[id] != nil && len(live[id].GetFinalizers()) > 0
 			if followsFinalized && finalizerMayNeed(removal) && !hasOwnFinalizer {

@@ -33,24 +33,24 @@ func (r *Remover) awaitInstancesAfter(ctx context.Context, stage, remaining []*r
 
 // awaitLingering reads objects until none remains. At the deadline, it names the remaining ones.
 func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, error)) error {
-	told := false
+	waitReported := false
 	for pause := 100 * time.Millisecond; ; pause = min(2*pause, safeguard.LongestPause) {
 		objects, err := read()
 		if err != nil || len(objects) == 0 {
 			return err
 		}
 
-		r.JustRead = nil // They will be too old after the pause.
-		remaining := r.deadline.Sub(r.Access.Now())
-		if remaining <= 0 {
+		r.JustRead = nil // The component's objects have to be read again after the pause.
+		timeLeft := r.deadline.Sub(r.Access.Now())
+		if timeLeft <= 0 {
 			return objects.Overdue(r.waited())
 		}
 
-		if !told {
-			told = true
+		if !waitReported {
+			waitReported = true
 			r.Sink.Emit(ctx, progress.Waiting("for the deletion of %s", objects))
 		}
-		if err := r.pauseFor(ctx, objects, min(pause, remaining)); err != nil {
+		if err := r.pauseFor(ctx, objects, min(pause, timeLeft)); err != nil {
 			return err
 		}
 	}

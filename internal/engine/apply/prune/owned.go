@@ -114,10 +114,12 @@ func (deps *dependents) setCandidates(in scope, items []metav1.PartialObjectMeta
 		// A deleted custom resource can be a candidate, too, and must remain gone.
 		deps.gone[former.UID] = deps.gone[former.UID] || deps.doomed[former.UID]
 	}
+	// The loop above has marked all doomed candidates as gone. That is wrong for those that are still listed.
 	for _, item := range items {
 		delete(deps.gone, item.UID)
 	}
 
+	// No deletion of an owner affects an object without owner references.
 	deps.candidates[in] = slices.DeleteFunc(items, func(item metav1.PartialObjectMetadata) bool {
 		return len(item.OwnerReferences) == 0
 	})

@@ -19,6 +19,7 @@ func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error 
 	// Each attempt reads the object again, so a conflict with another writer is worth repeating.
 	_, err := cluster.Eventually(untilDeadline, func() (*unstructured.Unstructured, error) {
 		prepared, live, err := send.PrepareRemoval(ctx, r.Access, r.Owner, removal)
+		// live is nil if the object is gone or terminating, so that there is nothing to undo.
 		if err != nil || live == nil {
 			return nil, err
 		}
@@ -35,9 +36,11 @@ func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error 
 		removal.Restores = false
 		return r.undoPatch(ctx, removal)
 	case err == nil, reason == cluster.NotFound, reason == cluster.NamespaceMissing, reason == cluster.NotServed:
+		// The patch is undone, or its object is gone, alone or with its Namespace or CRD.
 		r.onGone(removal)
 		return nil
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
+		// The problem is not this object, so the advice below would mislead.
 		return r.Access.ConnectionError(err)
 	default:
 		return &fault.ObjectError{

@@ -24,6 +24,7 @@ func (r *Remover) DeleteKeepingPVCs(
 	ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error,
 ) error {
 	refusal := send()
+	// IsUnnamedLoss means that the request would have destroyed data whose loss the plan has not announced.
 	if !cluster.IsUnnamedLoss(refusal) || object.IDOf(live).GroupKind() != object.StatefulSetKind {
 		return refusal
 	}
@@ -31,6 +32,7 @@ func (r *Remover) DeleteKeepingPVCs(
 }
 
 // deleteDetached sends the deletion of a StatefulSet without its PVCs, and then deletes those that the plan has named.
+// If that deletion fails, the PVCs stay detached.
 func (r *Remover) deleteDetached(
 	ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error,
 ) error {
@@ -84,6 +86,7 @@ func detachPVCs(
 		return nil, err
 	}
 
+	// These are the PVCs that the deletion would destroy, by whenDeleted: Delete or by an owner reference.
 	dataOwner, err := s.Cluster.DataOwner(ctx, live)
 	pvcs := loss.Of(dataOwner, nil)
 	if err != nil || len(pvcs) == 0 {
@@ -118,7 +121,7 @@ func removeOwnerReferences(ctx context.Context, s *session.Access, live *unstruc
 			continue
 		}
 
-		// The controller removes its reference only from the PVCs of running Pods.
+		// The StatefulSet's controller removes its reference only from the PVCs that have a pod. This one still has it.
 		err := s.Cluster.SetField(ctx, cluster.PVCType, pvc, otherOwners, "metadata", "ownerReferences")
 		if err != nil && !cluster.IsGone(err) {
 			return err
@@ -140,6 +143,7 @@ func awaitObserved(ctx context.Context, s *session.Access, served object.Type, i
 	err := wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 		live, err := s.Get(ctx, served, id)
 		if err != nil || live == nil {
+			// An error ends the wait. So does the deletion of the object, which leaves nothing to observe.
 			return live == nil, err
 		}
 		observed, _, _ := unstructured.NestedInt64(live.Object, "status", "observedGeneration")

@@ -20,6 +20,7 @@ func (r *Remover) vacate(
 	asUsual := func() error { return r.delete(ctx, served, live, usual) }
 	afterPods := func() error { return r.delete(ctx, served, live, cluster.Foreground) }
 
+	// A mount is exclusive if only one pod can write to it, as in a StatefulSet or with the strategy Recreate.
 	mounts := loss.ExclusiveMounts(object.IDOf(live), live.Object)
 	if len(mounts) == 0 || r.Occasion == InDestroy {
 		// No volume is exclusive, or no new pod follows.
@@ -34,7 +35,8 @@ func (r *Remover) vacate(
 	// volumeClaimTemplates.
 	isOtherPVC := func(mount loss.Mount) bool { return !mount.IsTemplate() }
 	if !slices.ContainsFunc(mounts, isOtherPVC) {
-		// It has no other exclusive PVC. So if the plan has named all of these, no volume is left for a new pod.
+		// All its exclusive PVCs are deleted with it, so none is left for a new pod. But if the plan has not named
+		// their loss, the request is not sent, and they are detached below.
 		err := asUsual()
 		if !cluster.IsUnnamedLoss(err) {
 			return err

@@ -32,6 +32,7 @@ func (r *Rollback) holdBackCRD(ctx context.Context, o *formerObject, live *unstr
 		}
 	}
 
+	// The survey reads the custom resources, and tells whether the former CRD would take away what they use.
 	report, err := update.Survey(ctx, r.Access, stored.Losses)
 	if err != nil || !report.TakesAway() {
 		return false, err

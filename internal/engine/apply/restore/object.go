@@ -54,14 +54,16 @@ func Object(
 
 	// First the content.
 	if operations := operationsFor(live, changes.content); len(operations) > 0 {
+		// For a custom resource, one server-side apply may restore both the content and the managers.
 		if applied := formerApply(ctx, s, served, before, live, changes.content); applied != nil {
 			result.Live, err = s.Cluster.Apply(ctx, served, applied, cluster.Persist)
 		} else {
 			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operations)
 		}
 		if cluster.IsUnnamedLoss(err) {
-			// For example, the former StatefulSet has fewer replicas and whenScaled: Delete. No plan has announced
-			// the loss of these PVCs, so the object gets the policy Retain. The same goes for a released volume.
+			// The write was not sent, because it would destroy data whose loss no plan has announced. For example, the
+			// former StatefulSet has fewer replicas and whenScaled: Delete. So the object gets the policy Retain. The
+			// same goes for a released PersistentVolume.
 			loss.Keep(served.GVK.GroupKind(), changes.content)
 			result.Retains = true
 			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operationsFor(live, changes.content))

@@ -108,6 +108,7 @@ func (r *Outcome) unfinishedRecord(failed *record.Record) *record.Record {
 	rec.MaskedValues = cloneMaskedValues(rec.MaskedValues)
 
 	for _, o := range r.former {
+		// A Job that the rollback has deleted does not exist in its former version, so it keeps the new item.
 		if o.settled && !o.ended {
 			copyItem(r.backup.Record, &rec, o.original.Key)
 		}

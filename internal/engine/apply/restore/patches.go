@@ -31,6 +31,7 @@ func (b *Backup) savePatch(
 	before := backup.Record.Find(change.ID)
 	// The patch of an object that cannot be read yet is saved later, by Extend.
 	patchesNow := change.Action == decide.Patch && !change.Unreadable
+	// Undo takes back a patch, so the record has one for each patched object.
 	wasPatched := before != nil && before.Undo != nil
 	// A saved patch is never replaced, because a killed run may have changed the object since.
 	if !patchesNow || !wasPatched || backup.Patches[before.Key] != nil {
@@ -48,7 +49,8 @@ func (b *Backup) savePatch(
 	return nil
 }
 
-// livePatch returns the patch that an object has now, which is null for none. exists says whether the object does.
+// livePatch returns the fields that the component has patched in a live object, as JSON. That is null if there are
+// none. exists says whether the object exists.
 func livePatch(
 	ctx context.Context, s *session.Access, budget *retry.Budget, owner component.Owner, item *record.Item,
 ) (_ json.RawMessage, exists bool, _ error) {
@@ -125,6 +127,7 @@ func (r *Rollback) formerPatch(
 	}
 
 	current, exists, err := livePatch(ctx, r.Access, r.Budget, r.Owner, item)
+	// Nothing is left to restore if the object is gone, or if the update has failed before it changed the patch.
 	if err != nil || !exists || bytes.Equal(current, former) {
 		return nil, false, err
 	}

@@ -22,6 +22,7 @@ func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *u
 		return err
 	}
 	live = change.Live
+	// KeepsPods selects a StatefulSet whose former version can adopt the running pods.
 	if live == nil || live.GetDeletionTimestamp() != nil || !send.KeepsPods(change) {
 		return r.recreateFormer(ctx, o, live)
 	}
@@ -37,6 +38,8 @@ func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *u
 		// The former object differs in a field that was left out above.
 		return r.recreateFormer(ctx, o, mutable.live)
 	}
+
+	// The content is the former one, but the object is still that of the update, with its UID.
 	o.live = mutable.live
 	o.recreated = true
 	return nil

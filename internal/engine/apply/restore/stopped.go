@@ -23,7 +23,7 @@ func (r *Rollback) startStopped(ctx context.Context) error {
 			continue
 		}
 
-		o, err := r.formerOf(ctx, before)
+		o, err := r.findOrAddFormer(ctx, before)
 		if err != nil {
 			return err
 		}
@@ -37,14 +37,15 @@ func (r *Rollback) startStopped(ctx context.Context) error {
 	return nil
 }
 
-// formerOf returns the entry of a workload in the outcome. It adds one if the update has not changed the workload.
-func (r *Rollback) formerOf(ctx context.Context, before *decide.Change) (*formerObject, error) {
+// findOrAddFormer returns the entry of a workload in the outcome. It adds one if the update has not changed the
+// workload.
+func (r *Rollback) findOrAddFormer(ctx context.Context, before *decide.Change) (*formerObject, error) {
 	at := slices.IndexFunc(r.outcome.former, func(o *formerObject) bool { return o.change.ID == before.ID })
 	if at >= 0 {
 		return r.outcome.former[at], nil
 	}
 
-	o, err := r.formerObject(ctx, record.Original{Key: before.Key, Object: before.Live})
+	o, err := r.newFormerObject(ctx, record.Original{Key: before.Key, Object: before.Live})
 	if err != nil {
 		return nil, err
 	}

@@ -21,6 +21,7 @@ func (l *Ledger) EndEvent(event string) {
 func (l *Ledger) RepeatHooks(hooks []*decide.Change) {
 	run := &l.record.HookRun
 	for _, hook := range hooks {
+		// ServesHooks selects the temporary hooks that are no Job or Pod, such as the ServiceAccount of a Job.
 		if !hook.ServesHooks() {
 			continue
 		}

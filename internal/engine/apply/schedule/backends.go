@@ -73,6 +73,7 @@ func (all backends) neededBy(batch, written []*decide.Change) []object.ID {
 	// webhook.
 	groups := map[string]bool{}
 	for _, change := range batch {
+		// ComesLate selects custom resources whose kind the component provides, or that the plan could not read.
 		if ComesLate(change) {
 			groups[change.ID.Group] = true
 		} else if change.ID.GroupKind() == object.APIServiceKind {

@@ -52,6 +52,7 @@ func Deletion(namespace string, hooks []record.Hook) []Step {
 		steps = append(steps, Step{Kind: RunHooks, Event: hook.PostDelete})
 	}
 
+	// The last step deletes what remains after the record: its Namespace, if that belongs to the component.
 	return append(steps,
 		Step{Kind: DeleteExcept, IDs: []object.ID{recordNamespace}},
 		Step{Kind: DeleteRecord},

@@ -19,14 +19,16 @@ type event struct {
 // eventsOf returns the events of some changes, and the objects that are applied in waves. These include
 // the hooks that annotations order: their own, or those of an object that depends on them.
 func eventsOf(changes []*decide.Change) (events []event, inWaves []*decide.Change) {
-	needed := neededBy(changes)
+	needed := dependenciesOf(changes)
 	for _, change := range changes {
+		// Every ordinary object joins a wave. A skipped hook, such as an install hook in an upgrade, gets no step.
 		inWave := change.JoinsWave(needed[change.ID])
 		if inWave && !change.IsSkippedHook() {
 			inWaves = append(inWaves, change)
 		}
 
 		if change.Event == "" {
+			// The object is no hook, or has no event in this apply.
 			continue
 		}
 		at := slices.IndexFunc(events, func(e event) bool { return e.name == change.Event })
@@ -52,6 +54,7 @@ func eventsOf(changes []*decide.Change) (events []event, inWaves []*decide.Chang
 func (b *builder) addHooks() {
 	for _, e := range b.events {
 		for i, hook := range e.hooks {
+			// The hook joins a wave, is skipped, or runs at another apply-order.
 			if !e.hasOwnStep[hook] || hook.Policies.ApplyOrder != b.wave.Order {
 				continue
 			}
@@ -67,7 +70,7 @@ func (b *builder) addHooks() {
 				Kind:    RunHook,
 				Wave:    position,
 				Changes: []*decide.Change{hook},
-				Earlier: temporary(e.hooks[:i]),
+				Earlier: temporaryHooks(e.hooks[:i]),
 			})
 			if hook.ID.GroupKind() == crd.Kind {
 				// The next hook may be a custom resource of this CRD.
@@ -84,14 +87,14 @@ func (b *builder) endEvents() {
 	for _, e := range b.events {
 		lastHook := e.hooks[len(e.hooks)-1]
 		if lastHook.Policies.ApplyOrder == b.wave.Order {
-			deleted := temporary(e.hooks)
+			deleted := temporaryHooks(e.hooks)
 			slices.Reverse(deleted)
 			b.steps = append(b.steps, Step{Kind: EndEvent, Wave: b.wave, Event: e.name, Changes: deleted})
 		}
 	}
 }
 
-// temporary returns the hooks that are deleted at the end of their event, as with hook-succeeded.
-func temporary(hooks []*decide.Change) []*decide.Change {
+// temporaryHooks returns the hooks that are deleted at the end of their event, as with hook-succeeded.
+func temporaryHooks(hooks []*decide.Change) []*decide.Change {
 	return slices.DeleteFunc(slices.Clone(hooks), func(hook *decide.Change) bool { return !hook.IsTemporary() })
 }

@@ -97,7 +97,7 @@ const ranksPerStage = 10
 // have the last rank, because other objects of the wave may cause their creation. If an object
 // depends on them, they have the first rank.
 func nodesOf(changes []*decide.Change) []order.Node {
-	needed := neededBy(changes)
+	needed := dependenciesOf(changes)
 	nodes := make([]order.Node, len(changes))
 	for i, change := range changes {
 		kind := change.ID.GroupKind()
@@ -127,8 +127,8 @@ func ComesLate(change *decide.Change) bool { return change.Managed || change.Unr
 // others. Only these kinds have the last rank.
 func IsWebhook(id object.ID) bool { return order.RankOf(id.GroupKind()) == order.RankLast }
 
-// neededBy returns the objects that some changes depend on.
-func neededBy(changes []*decide.Change) map[object.ID]bool {
+// dependenciesOf returns the objects that some changes depend on.
+func dependenciesOf(changes []*decide.Change) map[object.ID]bool {
 	needed := map[object.ID]bool{}
 	for _, change := range changes {
 		for _, id := range change.Policies.DependsOn {

@@ -1,6 +1,6 @@
 // Package retry keeps the deadline of an apply or a deletion, and retries requests until then.
 //
-// It never retries after an error that a retry cannot solve, such as an invalid object or a missing permission.
+// The caller's policy says which errors are worth a retry, and for how long. All others are returned at once.
 package retry
 
 import (
@@ -44,7 +44,7 @@ func (b *Budget) Elapsed() time.Duration {
 	return b.access.Now().Sub(b.started).Round(time.Millisecond)
 }
 
-// Repeat retries a write until it succeeds, until its retry policy ends, or until the deadline. It tries at least
+// Repeat retries a request until it succeeds, until its retry policy ends, or until the deadline. It tries at least
 // once, and returns the last answer.
 func (b *Budget) Repeat(
 	ctx context.Context, retries cluster.RetryPolicy, write func() (*unstructured.Unstructured, error),

@@ -14,11 +14,13 @@ import (
 // replicas. A failed apply warns, too, because the next one no longer knows that they had pods.
 func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
 	if cluster.IsUnreachable(failure) {
+		// The workloads cannot be read without the API server.
 		return
 	}
 
-	stopped, deleted, err := r.stillDown(ctx)
-	if err != nil { // After Ctrl-C, there is no time for another look.
+	stopped, deleted, err := r.findStillDown(ctx)
+	if err != nil {
+		// The read fails after Ctrl-C, for example. The workloads then count as they were right after the hooks.
 		stopped = r.hookEffects.stopped
 	}
 
@@ -26,9 +28,9 @@ func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
 	isFinal := err == nil && (failure == nil || r.rolledBack != nil)
 	var lines []string
 	for _, change := range stopped {
-		// Replicas that the manifest does not fix always need the user. Fixed ones are set when the next apply
-		// continues the update, and a manifest with zero replicas means the workload to be down.
+		// fixed is false if the provider never sets the replicas, as with an autoscaler. Then the user has to.
 		replicas, fixed := change.FixedReplicas()
+		// Otherwise, the next apply of an unfinished update sets them. With "replicas: 0", none are missing.
 		lacksFixedReplicas := isFinal && replicas > 0
 		if !fixed || lacksFixedReplicas {
 			lines = append(lines, fmt.Sprintf(" %s   %s", change.ID, fault.ScaleCommand(change.ID, "NUMBER")))

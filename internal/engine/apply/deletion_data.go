@@ -78,8 +78,9 @@ func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObject
 // generated values from them, so that a database still accepts its password.
 func (d *deletion) passwordSecretsToKeep(live observe.LiveObjects) []object.ID {
 	hasVolumes := slices.ContainsFunc(d.ledger.Record().Inventory, func(item record.Item) bool {
-		// A custom resource is only in toKeep if it owns PVCs.
 		kind := item.ID.GroupKind()
+		// HasVolumes covers PVCs, PersistentVolumes and StatefulSets. A custom resource is only in toKeep if it
+		// owns PVCs.
 		return object.HasVolumes(kind) || (loss.IsCustom(kind) && slices.Contains(d.toKeep, item.ID))
 	})
 
@@ -88,6 +89,7 @@ func (d *deletion) passwordSecretsToKeep(live observe.LiveObjects) []object.ID {
 		// No create follows a destroy, and without volumes, no data depends on a password.
 		return nil
 	case d.hasRecord:
+		// The record has the generated values, by which the Secrets that contain them can be found.
 		return generated.Secrets(d.ledger.Record().Generated, live)
 	}
 

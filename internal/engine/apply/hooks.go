@@ -41,14 +41,15 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 			step := *planned
 			want := *planned.Want
 			if hook.IsHookWithSharedID() {
-				// The hook has a manifest of its own. The apply looks up its type, whose version may differ.
+				// A chart can have a hook with the kind and name of another object. That hook has a manifest of its
+				// own. The apply looks up its type, whose version may differ.
 				want = *hook.Want
 				want.Type = object.Type{}
 			}
 
 			// The digest tells the object of this step from those of earlier ones.
 			want.Digest = fmt.Sprintf("%s.%s.%d",
-				stamper.Stamp(hook.Want), runOf(planned, hook.Event), p.Preview.Planned.Revision)
+				stamper.Stamp(hook.Want), runNameOf(planned, hook.Event), p.Preview.Planned.Revision)
 			want.Policies.ApplyOrder = hook.Policies.ApplyOrder
 
 			step.Want = &want
@@ -60,7 +61,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 			step.Drifted = false
 
 			if step.Rerun && action == decide.Adopt {
-				action = decide.Update // Only the first write adopts the object.
+				action = decide.Update // This step adopts the object, so the later ones update it.
 			}
 			changes = append(changes, &step)
 			isAmongSteps = isAmongSteps || !hook.IsHookWithSharedID()
@@ -79,9 +80,9 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 	return changes
 }
 
-// runOf names the run of a hook for an event, as a part of its digest. An adopted install hook has run for all of its
-// events, so its post-install step must not replace what its pre-install step has adopted.
-func runOf(hook *decide.Change, event string) string {
+// runNameOf names the run of a hook for an event, as a part of its digest. An adopted install hook has run for all of
+// its events, so its post-install step must not replace what its pre-install step has adopted.
+func runNameOf(hook *decide.Change, event string) string {
 	adoptedEarlier := hook.Recorded != nil && hook.Recorded.Adopted
 	if hook.IsInstallTask() && (hook.Action == decide.Adopt || adoptedEarlier) {
 		return "adopted"
@@ -105,8 +106,9 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 		r.ledger.Ready(hook)
 	}
 
-	// The earlier hooks are only deleted if this one has failed: not after its success, a timeout or Ctrl-C.
 	err := r.await(ctx, step)
+
+	// The earlier hooks are only deleted if this one has failed: not after its success, a timeout or Ctrl-C.
 	notReady, isNotReady := errors.AsType[*fault.NotReadyError](err)
 	hasFailed := isNotReady && notReady.Failed
 	if !hasFailed || ctx.Err() != nil || len(step.Earlier) == 0 {
@@ -122,8 +124,8 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 	return errors.Join(err, r.deleteHooks(ctx, step.Earlier))
 }
 
-// endEvent deletes the temporary hooks of an event. The record has to say so before other objects get
-// their names.
+// endEvent deletes the temporary hooks of an event, such as those with the delete policy hook-succeeded. The record
+// has to say so before other objects get their names.
 func (r *rollout) endEvent(ctx context.Context, step schedule.Step) error {
 	if err := r.deleteHooks(ctx, step.Changes); err != nil {
 		return err
@@ -136,10 +138,13 @@ func (r *rollout) endEvent(ctx context.Context, step schedule.Step) error {
 func (r *rollout) deleteHooks(ctx context.Context, hooks []*decide.Change) error {
 	items := r.ledger.Record().Keys()
 	for _, hook := range hooks {
+		// If the inventory has no entry with the hook's key, its manifest says what to delete.
 		item := cmp.Or(items[hook.Key], new(record.ItemOf(hook.Want)))
 		onDeleted := r.ledger.Purged
 		if hook.IsHookWithSharedID() {
-			onDeleted = func(*record.Removal) {} // The entry belongs to the other object.
+			// The chart has another object with the same kind and name. The entry is that object's, and must not
+			// change.
+			onDeleted = func(*record.Removal) {}
 		}
 
 		removals := []*record.Removal{{Item: *item}}

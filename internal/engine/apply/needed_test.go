@@ -25,7 +25,7 @@ func TestWhichRemovalsWaitForPods(t *testing.T) {
 		"no object that stays anyway":        {id: object.ID{Kind: "ConfigMap"}, orphan: true},
 		"no kind that pods cannot name":      {id: object.ID{Kind: "Service"}},
 	} {
-		items := postponable([]*record.Removal{{Item: record.Item{ID: c.id}, Orphan: c.orphan}},
+		items := postponableItems([]*record.Removal{{Item: record.Item{ID: c.id}, Orphan: c.orphan}},
 			[]*decide.Change{{Want: &component.Want{Object: pod}}})
 		if got := len(items) == 1; got != c.want {
 			t.Errorf("%s: got %v", name, got)

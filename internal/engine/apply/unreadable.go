@@ -10,20 +10,22 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// read reads the objects that the plan could not read, and decides what happens to them. A stopped
+// readAndDecide reads the objects that the plan could not read, and decides what happens to them. A stopped
 // component leaves its unchanged objects unread, because their type may need the stopped pods.
-func (r *rollout) read(ctx context.Context, changes []*decide.Change) error {
+func (r *rollout) readAndDecide(ctx context.Context, changes []*decide.Change) error {
 	changes = slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
 		return r.component.Stopped && (change.Action == decide.Keep || change.Action == decide.Await)
 	})
 
+	// The read of a custom resource has to wait until its CRD or APIService serves the kind.
 	if unserved, _ := split(changes, isUnserved); len(unserved) > 0 {
 		if _, err := r.awaitTypes(ctx, unserved); err != nil {
 			return err
 		}
 	}
 
-	// A read can wait for a conversion webhook, and others can edit the applied objects meanwhile.
+	// A read can wait for a conversion webhook, and others can edit the applied objects meanwhile. So the ledger has
+	// to read these again at the end.
 	r.ledger.Waited()
 	failures := parallel.Collect(ctx, r.access.Options.Workers, changes, func(change *decide.Change) error {
 		return r.writer.Read(ctx, change)

@@ -26,13 +26,17 @@ func (t trial) isForeign(q lookup.Query) bool {
 func (t trial) mayLackObject(ctx context.Context, files fs.FS, missed []lookup.Query, failure error) bool {
 	foreign := slices.DeleteFunc(slices.Clone(missed), func(q lookup.Query) bool {
 		// The inventory also knows those of the component's objects that are not named after the release.
-		own := t.current.Baseline.Item(forecast.IDOf(q))
-		return !t.isForeign(q) || own != nil && !own.OwnedByOthers
+		item := t.current.Baseline.Item(forecast.IDOf(q))
+		isRecordedAsOwn := item != nil && !item.OwnedByOthers
+		return !t.isForeign(q) || isRecordedAsOwn
 	})
+	if len(foreign) == 0 {
+		return false
+	}
 
 	// A missing object of somebody else is the likely cause, unless the failing line only demands a value.
-	if len(foreign) == 0 || !requiresValue(failingLine(files, failure)) {
-		return len(foreign) > 0
+	if !requiresValue(failingLine(files, failure)) {
+		return true
 	}
 
 	// Some charts require a password only if they find no Secret. So the trial pretends that the objects exist.
@@ -74,7 +78,8 @@ func failingLine(files fs.FS, failure error) string {
 	}
 
 	lines := strings.Split(string(text), "\n")
-	if number, _ := strconv.Atoi(at[2]); number >= 1 && number <= len(lines) {
+	number, _ := strconv.Atoi(at[2])
+	if number >= 1 && number <= len(lines) {
 		return lines[number-1]
 	}
 	return ""

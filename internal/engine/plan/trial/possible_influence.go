@@ -65,5 +65,7 @@ func (pc *peerCheck) mayChange(query lookup.Query, unknown forecast.Effect) bool
 	if slices.ContainsFunc(rendered.Wants, func(own *component.Want) bool { return own.ID == id }) {
 		return false
 	}
-	return id.Name == "" || slices.Contains(rendered.Missed, id) || slices.Contains(unknown.Inventory, id)
+
+	isList := id.Name == ""
+	return isList || slices.Contains(rendered.Missed, id) || slices.Contains(unknown.Inventory, id)
 }

@@ -47,7 +47,8 @@ func (x objectChecker) checkCRD(ctx context.Context, change *decide.Change) ([]n
 // take away a stored version or a value. Any other CRD gets an error for the version, and a warning for the value.
 func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	mayHoldBack := change.Origin.Folder == object.ChartCRDs
-	if dropped := crd.DroppedVersions(change.Live, change.Object); len(dropped) > 0 && !mayHoldBack {
+	dropped := crd.DroppedVersions(change.Live, change.Object)
+	if len(dropped) > 0 && !mayHoldBack {
 		return nil, &fault.ObjectError{
 			ID:     change.ID,
 			Origin: change.Origin,
@@ -101,9 +102,10 @@ func formerManifestsOfUpdated(changes []*decide.Change) map[object.ID]string {
 	former := map[object.ID]string{}
 	for _, change := range changes {
 		was := change.Recorded
-		if !object.IsBuiltin(change.ID.Group) && was != nil && was.Digest != change.Digest &&
-			!was.OwnedByOthers && change.Hook == nil &&
-			!change.Policies.Reconcile.WritesOnce() && len(change.Ignored) == 0 {
+		isCustom := !object.IsBuiltin(change.ID.Group)
+		getsNewManifest := was != nil && was.Digest != change.Digest && !was.OwnedByOthers
+		mayKeepValues := change.Hook != nil || change.Policies.Reconcile.WritesOnce() || len(change.Ignored) > 0
+		if isCustom && getsNewManifest && !mayKeepValues {
 			former[change.ID] = was.Planned
 		}
 	}
@@ -113,9 +115,12 @@ func formerManifestsOfUpdated(changes []*decide.Change) map[object.ID]string {
 // refuseIfHeldCRDIsNeeded returns an error if an object of the component needs the CRD that is held back.
 func refuseIfHeldCRDIsNeeded(held *decide.Change, changes []*decide.Change, report stored.Report) error {
 	for _, change := range changes {
-		// An object needs the chart's CRD if only that one has its version and all of its fields.
-		if change.ID.GroupKind() != crd.DefinedKind(held.Object) ||
-			stored.Fits(held.Live, change.Object) || !stored.Fits(held.Object, change.Object) {
+		if change.ID.GroupKind() != crd.DefinedKind(held.Object) {
+			continue
+		}
+		// A CRD fits an object if it serves its version, and knows all of its fields.
+		fitsOnlyChartCRD := !stored.Fits(held.Live, change.Object) && stored.Fits(held.Object, change.Object)
+		if !fitsOnlyChartCRD {
 			continue
 		}
 

@@ -31,7 +31,7 @@ func (k Checker) RefuseCycle(ctx context.Context, p preview.Preview) error {
 // will wait for them. A missing permission is an error only at apply, because the run may grant it.
 func Dependencies(
 	ctx context.Context, s *session.Access, c component.Component, needs []component.Identity, applying bool,
-) (warnings []fault.Warning, err error) {
+) ([]fault.Warning, error) {
 	if len(needs) == 0 {
 		return nil, nil
 	}
@@ -48,14 +48,16 @@ func Dependencies(
 		return nil, err
 	}
 
-	if lines := phrase.Indented(" ", dependency.Unready(needs, headers)); len(lines) > 0 {
-		warnings = append(warnings, fault.Warning{
-			Title: fmt.Sprintf(
-				"Component %s will wait for %s", c, phrase.Counted(len(lines), "dependency", "dependencies"),
-			),
-			Lines: append(lines, fmt.Sprintf(" The apply starts when they are ready, and fails if that takes longer than ready_timeout (%s).",
-				phrase.ShortDuration(c.ReadyTimeout)), " "+dependency.OrderAdvice),
-		})
+	unready := phrase.Indented(" ", dependency.Unready(needs, headers))
+	if len(unready) == 0 {
+		return nil, nil
 	}
-	return warnings, nil
+
+	count := phrase.Counted(len(unready), "dependency", "dependencies")
+	limit := fmt.Sprintf(" The apply starts when they are ready, and fails if that takes longer than ready_timeout (%s).",
+		phrase.ShortDuration(c.ReadyTimeout))
+	return []fault.Warning{{
+		Title: fmt.Sprintf("Component %s will wait for %s", c, count),
+		Lines: append(unready, limit, " "+dependency.OrderAdvice),
+	}}, nil
 }

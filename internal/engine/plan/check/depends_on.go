@@ -48,7 +48,8 @@ func checkDependsOn(
 			problem := contradiction(change, own[id])
 			if own[id] == nil {
 				var err error
-				if problem, err = awaitOther(ctx, s, rendered, set, change, id); err != nil {
+				problem, err = awaitOther(ctx, s, rendered, set, change, id)
+				if err != nil {
 					return nil, err
 				}
 			}
@@ -93,10 +94,9 @@ func deferAbsent(problems []error) (rest []error, notices []notice.Notice) {
 	for _, problem := range problems {
 		of, _ := errors.AsType[*fault.ObjectError](problem)
 		if absent, ok := errors.AsType[absentDependency](problem); ok {
-			notices = append(notices, notice.Unchecked([]*decide.Change{{
-				Want:      &component.Want{ID: of.ID},
-				Unchecked: absent.Error(),
-			}})...)
+			// The warning needs only the ID of the dependent object, and the reason.
+			unchecked := &decide.Change{Want: &component.Want{ID: of.ID}, Unchecked: absent.Error()}
+			notices = append(notices, notice.Unchecked([]*decide.Change{unchecked})...)
 		} else {
 			rest = append(rest, problem)
 		}
@@ -147,7 +147,8 @@ func awaitOther(
 		awaited := *set.Awaited[i]
 		want := *set.Awaited[i].Want
 		want.Policies.ApplyOrder = min(want.Policies.ApplyOrder, change.Policies.ApplyOrder)
-		awaited.Want, set.Awaited[i] = &want, &awaited
+		awaited.Want = &want
+		set.Awaited[i] = &awaited
 		return nil, nil
 	}
 

@@ -133,7 +133,8 @@ func (c *DryRunCache) rewrite() {
 	}
 
 	_, err = temporary.Write(text)
-	if err = errors.Join(err, temporary.Close()); err == nil {
+	err = errors.Join(err, temporary.Close())
+	if err == nil {
 		err = os.Rename(temporary.Name(), c.file())
 	}
 	if err != nil {
@@ -151,7 +152,10 @@ func (c *DryRunCache) loadKey() []byte {
 	if _, err := rand.Read(key); err != nil {
 		return nil
 	}
-	if os.MkdirAll(c.dir, 0o700) != nil || os.WriteFile(path, key, 0o600) != nil {
+	if err := os.MkdirAll(c.dir, 0o700); err != nil {
+		return nil
+	}
+	if err := os.WriteFile(path, key, 0o600); err != nil {
 		return nil
 	}
 	return key

@@ -34,7 +34,8 @@ func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refu
 	var updated send.Prediction
 	if firstUpdate != nil {
 		var err error
-		if updated, err = send.TryUpdate(ctx, t.access, by, firstUpdate); err != nil {
+		updated, err = send.TryUpdate(ctx, t.access, by, firstUpdate)
+		if err != nil {
 			return updated, err
 		}
 	}

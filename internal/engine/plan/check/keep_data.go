@@ -49,10 +49,13 @@ func KeepUnnamedData(
 			return nil, s.ConnectionError(err)
 		}
 
-		if cluster.Refusal(dataOwner, nil, consent.NamedLosses) != nil {
+		losesUnnamedData := cluster.Refusal(dataOwner, nil, consent.NamedLosses) != nil
+		if losesUnnamedData {
 			removal.KeepData()
 			orphaned = append(orphaned, removal)
-		} else if err := consent.refuseProtectedPVCs(s, dataOwner, keep); err != nil {
+			continue
+		}
+		if err := consent.refuseProtectedPVCs(s, dataOwner, keep); err != nil {
 			return nil, err
 		}
 	}

@@ -32,7 +32,8 @@ func (o *owners) isLeftover(ctx context.Context, change *decide.Change, ownershi
 func (o *owners) adoptsApplication(ctx context.Context) (bool, error) {
 	for _, want := range o.wants {
 		// No object can exist of a kind that the cluster does not serve.
-		if served := want.Type.Resource.Resource != ""; !served || !want.IsApplication() {
+		served := want.Type.Resource.Resource != ""
+		if !served || !want.IsApplication() {
 			continue
 		}
 

@@ -79,7 +79,8 @@ func (f *findings) getsAnotherType(change *decide.Change) bool {
 func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notice.Notice) {
 	for _, change := range f.changeSet.Changes {
 		isReplacedService := traffic.IsService(change.ID) && change.Action == decide.Create
-		if !isReplacedService || change.Policies.Delete.Keeps(true) {
+		outlivesComponent := change.Policies.Delete.Keeps(true)
+		if !isReplacedService || outlivesComponent {
 			continue
 		}
 		live, _ := f.checker.Access.Get(ctx, change.Type, change.ID) // The dry run reports an object that cannot be read.

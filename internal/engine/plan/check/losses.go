@@ -20,14 +20,16 @@ import (
 // create has left to be purged. No plan can name the PVCs that such a custom resource will own.
 func newDataToPurge(req Request, changes []*decide.Change) (own loss.NamedLosses) {
 	for _, change := range changes {
-		fromFailedCreate := req.Preview.Baseline.IsCreate() && change.Recorded != nil &&
-			change.Recorded.PurgeOrder != nil
-		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
-		replaced := change.Action == decide.Recreate || terminating
 		mayHoldData := loss.IsData(change.ID.GroupKind()) || loss.IsCustom(change.ID.GroupKind())
-		switch {
-		case change.Policies.PurgeOrder == nil || !mayHoldData:
-		case change.Live == nil, fromFailedCreate, replaced && !req.Preview.Baseline.IsCreate():
+		if change.Policies.PurgeOrder == nil || !mayHoldData {
+			continue
+		}
+
+		isCreate := req.Preview.Baseline.IsCreate()
+		fromFailedCreate := isCreate && change.Recorded != nil && change.Recorded.PurgeOrder != nil
+		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
+		recreatedByUpdate := !isCreate && (change.Action == decide.Recreate || terminating)
+		if change.Live == nil || fromFailedCreate || recreatedByUpdate {
 			// The object that is purged is one that this apply, or the failed create, has made.
 			own = append(own, loss.Data{ID: change.ID})
 		}
@@ -59,14 +61,16 @@ func refuseLosses(
 		if change.Action != decide.Recreate && purged.Covers(loss.Data{ID: change.ID}) {
 			continue
 		}
-		if err := refuseDeletion(ctx, s, &pvcs, change, req.consent(namedLosses)); err != nil ||
-			!loss.HasRules(change.ID.GroupKind()) {
+
+		err := refuseDeletion(ctx, s, &pvcs, change, req.consent(namedLosses))
+		// A mere write to a StatefulSet or a volume can destroy data, as with whenScaled: Delete.
+		writeMayDestroy := loss.HasRules(change.ID.GroupKind())
+		if err != nil || !writeMayDestroy {
 			problems = append(problems, err)
 			continue
 		}
 
-		// A mere write to a StatefulSet or a volume can destroy data, as with whenScaled: Delete.
-		err := refuseWrite(ctx, s, req, change, namedLosses)
+		err = refuseWrite(ctx, s, req, change, namedLosses)
 		if cluster.IsUnnamedLoss(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
 			// Only its reapply interval has passed, which no plan can announce.
 			change.Action = decide.Keep
@@ -95,14 +99,13 @@ func refuseDeletion(
 	}
 
 	prefix := s.Options.AnnotationPrefix
-	what := "its data"
 	lost := consent.NamedLosses.Lacks(loss.Of(dataOwner, nil))
 	if len(lost) == 0 {
-		return consent.refuseProtectedPVCs(
-			s, dataOwner, "remove the update policy recreate or the annotation "+prefix+"/purge-order",
-		)
+		keep := "remove the update policy recreate or the annotation " + prefix + "/purge-order"
+		return consent.refuseProtectedPVCs(s, dataOwner, keep)
 	}
 
+	what := "its data"
 	if dataOwner.OwnsPVCs() {
 		what = "the data of " + phrase.Listed(loss.Keys(lost))
 	}
@@ -145,7 +148,8 @@ func refuseWrite(
 			undo = change.Recorded.Undo
 		}
 
-		if live, err = observe.PatchedSnapshotOf(s, change.Live, req.Preview.Baseline.Owner, undo); err != nil {
+		live, err = observe.PatchedSnapshotOf(s, change.Live, req.Preview.Baseline.Owner, undo)
+		if err != nil {
 			return nil //nolint:nilerr // The check of the patch has reported it.
 		}
 	case decide.Update, decide.Adopt:

@@ -27,11 +27,13 @@ func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Wan
 			continue
 		}
 
-		note := tracker.Gain
-		if item == nil && want.ID.GroupKind() == crd.Kind && want.Policies.Adoption != component.AdoptAlways {
-			note = tracker.Share
+		at := moves.ObjectOf(here.Owner, want.ID)
+		isNewCRD := item == nil && want.ID.GroupKind() == crd.Kind
+		if isNewCRD && want.Policies.Adoption != component.AdoptAlways {
+			tracker.Share(at, here.Owner.ID)
+		} else {
+			tracker.Gain(at, here.Owner.ID)
 		}
-		note(moves.ObjectOf(here.Owner, want.ID), here.Owner.ID)
 	}
 }
 
@@ -48,8 +50,9 @@ func announceDeletions(
 
 		at := moves.ObjectOf(owner, removal.Item.ID)
 		by := moves.Loss{Owner: owner.ID}
+		getter := tracker.Lose(at, by)
 		// Only a plan refuses the move. An apply still notes the deletion for the others.
-		if getter := tracker.Lose(at, by); getter != "" && !applying {
+		if getter != "" && !applying {
 			problems = append(problems, moveError(removal.Item.ID, by, getter, prefix))
 		}
 	}
@@ -60,9 +63,13 @@ func announceDeletions(
 // one is to adopt.
 func (o *owners) checkGain(change *decide.Change) error {
 	by, found := o.Peers.Moves.Loser(moves.ObjectOf(o.Owner, change.ID))
+	if !found || o.options.Apply {
+		return nil // Nobody deletes the object, or this is the apply. Only a plan refuses a move.
+	}
+
 	// Only the deletion by another component that owns the live object puts it at risk.
-	if !found || o.options.Apply || by.Owner == o.Owner.ID ||
-		by.Owner != o.Access.OwnerLabels().OwnerOf(change.Live).ID {
+	atRisk := by.Owner != o.Owner.ID && by.Owner == o.Access.OwnerLabels().OwnerOf(change.Live).ID
+	if !atRisk {
 		return nil
 	}
 	return moveError(change.ID, by, o.Owner.ID, o.Access.Options.AnnotationPrefix)
@@ -80,14 +87,15 @@ func (o *owners) checkCreate(change *decide.Change) error {
 	}
 
 	at := moves.ObjectOf(o.Owner, change.ID)
-	if change.Policies.Adoption == component.AdoptAlways && o.Peers.Moves.Gainer(at, o.Owner.ID) != "" {
+	takesFromOthers := change.Policies.Adoption == component.AdoptAlways
+	if takesFromOthers && o.Peers.Moves.Gainer(at, o.Owner.ID) != "" {
 		change.CreateOrAdopt = true // The other component may create it first.
 	}
 
-	// With if-absent, the second component leaves the object to the first.
-	if change.ID.GroupKind() == crd.Kind || change.Policies.PurgeOrder != nil ||
-		change.Policies.Adoption == component.AdoptAlways ||
-		change.Policies.Reconcile == component.ReconcileIfAbsent {
+	// The second component shares a CRD with the first. With if-absent, it leaves any object to the first.
+	canBeShared := change.ID.GroupKind() == crd.Kind || change.Policies.Reconcile == component.ReconcileIfAbsent
+	isPurged := change.Policies.PurgeOrder != nil
+	if canBeShared || isPurged || takesFromOthers {
 		return nil
 	}
 

@@ -15,17 +15,17 @@ import (
 func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal) (notices []notice.Notice) {
 	for _, removal := range removals {
 		item := removal.Item
-		if item.ID.GroupKind() != crd.Kind || item.OwnedByOthers || item.IsPatch || !removal.Orphan {
+		isOwnCRD := item.ID.GroupKind() == crd.Kind && !item.OwnedByOthers && !item.IsPatch
+		if !isOwnCRD || !removal.Orphan {
 			continue
 		}
 
 		at := moves.ObjectOf(owner, item.ID)
 		tracker.Release(at, owner.ID)
 		if _, sharer, ok := tracker.Ownerless(at); ok {
-			removal.Stays("component " + moves.ComponentOf(sharer) + " uses it")
-			notices = append(notices, notice.Ownerless(
-				item.ID, moves.ComponentOf(owner.ID), moves.ComponentOf(sharer),
-			)...)
+			sharerName := moves.ComponentOf(sharer)
+			removal.Stays("component " + sharerName + " uses it")
+			notices = append(notices, notice.Ownerless(item.ID, moves.ComponentOf(owner.ID), sharerName)...)
 		}
 	}
 	return notices
@@ -40,14 +40,14 @@ func ownerlessCRDs(_ context.Context, f *findings) []notice.Notice {
 
 	// Or it begins to share a CRD whose owner was planned earlier.
 	for _, change := range f.changeSet.Changes {
-		if change.SharedWith == "" || change.Recorded != nil {
+		beginsToShare := change.SharedWith != "" && change.Recorded == nil
+		if !beginsToShare {
 			continue
 		}
 
 		if former, _, ok := f.checker.Peers.Moves.Ownerless(moves.ObjectOf(owner, change.ID)); ok {
-			notices = append(notices, notice.Ownerless(
-				change.ID, moves.ComponentOf(former), moves.ComponentOf(owner.ID),
-			)...)
+			formerName := moves.ComponentOf(former)
+			notices = append(notices, notice.Ownerless(change.ID, formerName, moves.ComponentOf(owner.ID))...)
 		}
 	}
 	return notices

@@ -36,9 +36,9 @@ func sharesPodSpec(s *session.Access, change *decide.Change) bool {
 			return false
 		}
 
-		_, manages := jsonvalue.ValueAt(
-			jsonvalue.Object(entry.FieldsV1.GetRawString()), strings.ReplaceAll(spec, "/", "/f:"),
-		)
+		// In managedFields, the name of each field has the prefix "f:".
+		managed := jsonvalue.Object(entry.FieldsV1.GetRawString())
+		_, manages := jsonvalue.ValueAt(managed, strings.ReplaceAll(spec, "/", "/f:"))
 		return manages
 	})
 }

@@ -26,9 +26,11 @@ func (t turn) isAfter(other turn) bool {
 	if t.event != "" && other.event != "" {
 		return component.CompareHooks(t.want, other.want) > 0
 	}
-	// Within one apply-order, the hooks that run alone come before the wave.
+
 	byOrder := cmp.Compare(t.want.Policies.ApplyOrder, other.want.Policies.ApplyOrder)
-	return byOrder > 0 || byOrder == 0 && other.event != ""
+	// Within one apply-order, the hooks that run alone come before the wave.
+	followsHook := byOrder == 0 && other.event != ""
+	return byOrder > 0 || followsHook
 }
 
 // describe names a turn as the overview and the progress do.
@@ -61,7 +63,9 @@ func turnOf(p preview.Preview, change *decide.Change, all []*decide.Change) (_ t
 			return first, true
 		}
 	}
-	return own, change.Hook == nil && change.Action != decide.Keep && !change.IsOwnedByOthers()
+
+	isWrittenInWave := change.Hook == nil && change.Action != decide.Keep && !change.IsOwnedByOthers()
+	return own, isWrittenInWave
 }
 
 // lateRequirement is an object of the component that the apply writes only when the pods that require it are ready.

@@ -36,7 +36,9 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 	kind := obj.GroupVersionKind().GroupKind()
 	inNamespace := obj.GetNamespace() == "" || obj.GetNamespace() == id.Namespace
 	isName := func(text string) bool { return text == id.Name }
-	switch _, isWorkload := object.PodTemplateAt(kind); {
+	_, isWorkload := object.PodTemplateAt(kind)
+
+	switch {
 	case mayCreateObjects(kind):
 		// An operator gets the name, as for a certificate, or derives it from that of the instance.
 		if !inNamespace {
@@ -65,17 +67,20 @@ func roleMayProvide(changes []*decide.Change, id object.ID, values map[string]an
 	roles := slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
 		namespace := change.Object.GetNamespace()
 		elsewhere := namespace != "" && namespace != id.Namespace
-		return change.ID.Group != rbacv1.GroupName || elsewhere || !object.IsConfig(id) ||
-			!letsCreate(change.Object, strings.ToLower(id.Kind)+"s")
+		mayGrant := change.ID.Group == rbacv1.GroupName && !elsewhere && object.IsConfig(id)
+		return !mayGrant || !letsCreate(change.Object, strings.ToLower(id.Kind)+"s")
 	})
-
 	if len(roles) == 0 {
 		return false
 	}
 
-	return !isNamedInValues(id.Name, values) ||
-		slices.ContainsFunc(roles, func(role *decide.Change) bool { return role.Hook != nil }) ||
-		slices.ContainsFunc(changes, func(change *decide.Change) bool { return tellsName(change.Object, id.Name) })
+	if !isNamedInValues(id.Name, values) {
+		return true
+	}
+
+	isHook := func(role *decide.Change) bool { return role.Hook != nil }
+	passesName := func(change *decide.Change) bool { return tellsName(change.Object, id.Name) }
+	return slices.ContainsFunc(roles, isHook) || slices.ContainsFunc(changes, passesName)
 }
 
 // isNamedInValues reports whether values contain a name. The name of a release does not count, because programs
@@ -128,8 +133,8 @@ func letsCreate(obj *unstructured.Unstructured, resource string) (lets bool) {
 func setsUp(workload *unstructured.Unstructured, id object.ID) bool {
 	if workload.GetKind() != object.JobKind.Kind {
 		// The PVCs of a StatefulSet are named TEMPLATE-STATEFULSET-ORDINAL.
-		return workload.GetKind() == object.StatefulSetKind.Kind && id.GroupKind() == object.PVCKind &&
-			strings.Contains(id.Name, "-"+workload.GetName()+"-")
+		isStatefulSet := workload.GetKind() == object.StatefulSetKind.Kind
+		return isStatefulSet && id.GroupKind() == object.PVCKind && strings.Contains(id.Name, "-"+workload.GetName()+"-")
 	}
 	pod := object.PodOf(workload)
 	return pod != nil && slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
@@ -144,9 +149,14 @@ func requirementsOf(pod *corev1.Pod, changes []*decide.Change, values map[string
 	syncs := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.CSI != nil })
 	return slices.DeleteFunc(object.RequiredBy(pod), func(r object.Requirement) bool {
 		mayBeSynced := syncs && r.ID.GroupKind() == object.SecretKind
-		return object.ComesWithNamespace(r.ID.Kind, r.ID.Name) || mayBeSynced ||
-			slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == r.ID }) ||
+		if object.ComesWithNamespace(r.ID.Kind, r.ID.Name) || mayBeSynced {
+			return true // Kubernetes or the driver creates it.
+		}
+
+		isIt := func(change *decide.Change) bool { return change.ID == r.ID }
+		mayBringIt := func(change *decide.Change) bool { return mayProvide(change.Object, r.ID) }
+		return slices.ContainsFunc(changes, isIt) ||
 			roleMayProvide(changes, r.ID, values) ||
-			slices.ContainsFunc(changes, func(change *decide.Change) bool { return mayProvide(change.Object, r.ID) })
+			slices.ContainsFunc(changes, mayBringIt)
 	})
 }

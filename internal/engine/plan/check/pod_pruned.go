@@ -14,8 +14,10 @@ import (
 // prunedRequirementsOf returns the Secrets, ConfigMaps and accounts that the apply prunes, although the pods of a
 // workload require them, as after existingSecret. The running pods do not notice, so the apply succeeds.
 func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Change) (ids []object.ID) {
-	if _, isWorkload := object.PodTemplateAt(change.ID.GroupKind()); !isWorkload || len(c.pruned) == 0 ||
-		change.IsTask() || change.IsOwnedByOthers() {
+	_, isWorkload := object.PodTemplateAt(change.ID.GroupKind())
+	// A Job or a Pod (a task) does not keep starting new pods.
+	isLastingOwnWorkload := isWorkload && !change.IsTask() && !change.IsOwnedByOthers()
+	if !isLastingOwnWorkload || len(c.pruned) == 0 {
 		return nil
 	}
 

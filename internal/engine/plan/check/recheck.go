@@ -36,10 +36,8 @@ func announce(peers *session.Peers, owner component.Owner, changes []*decide.Cha
 // AnnounceDestroy tells the other components of the run which objects the destroy of a component deletes.
 func AnnounceDestroy(peers *session.Peers, id component.Identity, prior record.Prior) {
 	owner := component.Owner{ID: prior.Private.Owner}
-	peers.Changing.Store(
-		session.Operation{Owner: owner.ID, Destroy: true},
-		deletedBy(record.FromPrivate(id, owner, prior).Removals()),
-	)
+	deleted := deletedBy(record.FromPrivate(id, owner, prior).Removals())
+	peers.Changing.Store(session.Operation{Owner: owner.ID, Destroy: true}, deleted)
 }
 
 // deletedBy returns the objects that the removals delete, and not those that they orphan.
@@ -75,23 +73,22 @@ func (o *owners) otherChanges() (all []otherChange) {
 		for id, deleted := range changing {
 			// Leave out this component's own plan, but not the destroy of an instance with the same owner ID.
 			if operation != (session.Operation{Owner: o.Owner.ID}) {
-				all = append(all, otherChange{id, operation.Owner, deleted})
+				all = append(all, otherChange{id: id, owner: operation.Owner, deleted: deleted})
 			}
 		}
 	}
 
 	var replaced record.Record
 	if former := o.options.Replaces; former != nil {
-		replaced = *record.FromPrivate(
-			component.Identity{}, component.Owner{ID: former.Owner}, record.Prior{Private: *former},
-		)
+		formerOwner := component.Owner{ID: former.Owner}
+		replaced = *record.FromPrivate(component.Identity{}, formerOwner, record.Prior{Private: *former})
 	} else if o.replaced {
 		replaced = *o.Record
 	}
 
 	for id := range deletedBy(replaced.Removals()) {
 		if !loss.IsData(id.GroupKind()) {
-			all = append(all, otherChange{id, replaced.OwnerID, true})
+			all = append(all, otherChange{id: id, owner: replaced.OwnerID, deleted: true})
 		}
 	}
 
@@ -120,9 +117,8 @@ func (x objectChecker) recheckRefused(
 		// The refusal may be about an object that this apply writes first, or else about one of another component.
 		change.NeedsFirst = explain(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix)
 		if change.NeedsFirst != nil {
-			found[i], problems[i] = x.checkDeferred(
-				ctx, change, "it needs "+change.NeedsFirst.String()+", which the apply writes first",
-			)
+			reason := "it needs " + change.NeedsFirst.String() + ", which the apply writes first"
+			found[i], problems[i] = x.checkDeferred(ctx, change, reason)
 		} else if refusal, ok := errors.AsType[*fault.ServerError](problems[i]); ok && dependsOnOthers(refusal) {
 			awaitPlans()
 			found[i], problems[i] = x.checkAfterOthers(ctx, grace, change, problems[i])
@@ -211,13 +207,13 @@ func (o *owners) resolvedBy(
 	// The port may be held by the component that this one replaces, which is deleted first.
 	for id, service := range portOwners {
 		if owner := o.Access.OwnerLabels().OwnerOf(service).ID; owner != "" && o.options.replaces(owner) {
-			return otherChange{id, owner, true}, true
+			return otherChange{id: id, owner: owner, deleted: true}, true
 		}
 	}
 
 	for _, other := range o.otherChanges() {
-		makesRoom := other.deleted && exceedsQuota(refusal) &&
-			other.id.GroupKind() == change.ID.GroupKind() && other.id.Namespace == change.ID.Namespace
+		usesSameQuota := other.id.GroupKind() == change.ID.GroupKind() && other.id.Namespace == change.ID.Namespace
+		makesRoom := other.deleted && exceedsQuota(refusal) && usesSameQuota
 		isCause := other.id != change.ID && isAbout(refusal, change, other.id, portOwners[other.id])
 		if makesRoom || isCause {
 			return other, true
@@ -263,7 +259,8 @@ func adviceIfUnresolved(refusal error, change *decide.Change, portOwners observe
 		)
 	}
 
-	switch ids := slices.SortedFunc(maps.Keys(portOwners), object.ID.Compare); {
+	ids := slices.SortedFunc(maps.Keys(portOwners), object.ID.Compare)
+	switch {
 	case len(ids) > 0:
 		return fmt.Sprintf(
 			"%s has this port or address. Choose another one, or change that Service. %s", ids[0], inThisRun,

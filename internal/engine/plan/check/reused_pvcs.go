@@ -82,13 +82,16 @@ func (w removedWorkload) runsOn(pvc object.ID) bool {
 func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change, former removedWorkload) error {
 	// A Job, such as a backup, is no second server. The apply starts neither a skipped hook nor a workload of
 	// others.
-	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsSkippedHook() || change.IsOwnedByOthers() {
+	isTask := change.IsTask() || change.ID.Kind == "CronJob"
+	isNotStarted := change.IsSkippedHook() || change.IsOwnedByOthers()
+	if isTask || isNotStarted {
 		return nil
 	}
 
 	for _, mount := range mountsAfter(f.checker.Access, change) {
 		// The prune ends the former pods before a later start. But nothing stops an orphan, and no later plan knows it.
-		if mount.ReadOnly || mount.HasNoPods && !former.Orphan {
+		startsAfterPrune := mount.HasNoPods && !former.Orphan
+		if mount.ReadOnly || startsAfterPrune {
 			continue
 		}
 
@@ -96,15 +99,19 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 			if !former.exclusive.Cover(pvc) || writesAlready(change, pvc) {
 				continue
 			}
-			if advice := f.howToVacate(ctx, former, pvc); advice != "" {
-				printed := mount.Printed(pvc, change.ID, f.request.Preview.Planned.Objects[change.Key])
-				return &fault.ObjectError{
-					ID:     change.ID,
-					Origin: change.Origin,
-					Title:  "Two workloads would run on one volume",
-					Err:    fmt.Errorf("it mounts %s, which %s still uses. Two servers on one volume can corrupt its data", printed, former.Item.ID),
-					Advice: advice,
-				}
+			advice := f.howToVacate(ctx, former, pvc)
+			if advice == "" {
+				continue // The former pods are gone.
+			}
+
+			printed := mount.Printed(pvc, change.ID, f.request.Preview.Planned.Objects[change.Key])
+			return &fault.ObjectError{
+				ID:     change.ID,
+				Origin: change.Origin,
+				Title:  "Two workloads would run on one volume",
+				Err: fmt.Errorf("it mounts %s, which %s still uses. Two servers on one volume can corrupt its data",
+					printed, former.Item.ID),
+				Advice: advice,
 			}
 		}
 	}
@@ -113,10 +120,8 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 
 // writesAlready reports whether a workload has a PVC before its change, so that the apply makes nothing worse.
 func writesAlready(change *decide.Change, pvc object.ID) bool {
-	return change.Live != nil && slices.ContainsFunc(loss.MountsOf(change.ID, change.Live.Object),
-		func(mount loss.Mount) bool {
-			return !mount.HasNoPods && !mount.ReadOnly && mount.Uses(pvc)
-		})
+	writes := func(mount loss.Mount) bool { return !mount.HasNoPods && !mount.ReadOnly && mount.Uses(pvc) }
+	return change.Live != nil && slices.ContainsFunc(loss.MountsOf(change.ID, change.Live.Object), writes)
 }
 
 // howToVacate returns the advice that gets a workload off a PVC; empty if it has left the PVC.
@@ -156,8 +161,8 @@ func (f *findings) hasEndingPod(ctx context.Context, former removedWorkload, pvc
 func (f *findings) refuseLossOfMountedPVCs() (problems []error) {
 	refused := map[object.ID]bool{}
 	for _, lost := range f.losses {
-		if lost.Cause != preview.Deletion || lost.DataOwner.GroupKind() != object.StatefulSetKind ||
-			refused[lost.DataOwner] {
+		goesWithStatefulSet := lost.Cause == preview.Deletion && lost.DataOwner.GroupKind() == object.StatefulSetKind
+		if !goesWithStatefulSet || refused[lost.DataOwner] {
 			continue
 		}
 
@@ -176,13 +181,12 @@ func (f *findings) refuseLossOfMountedPVC(lost preview.Loss) error {
 	for _, change := range f.changeSet.Changes {
 		for _, mount := range mountsAfter(f.checker.Access, change) {
 			if mount.Covers(lost.ID) {
+				printed := mount.Printed(lost.ID, change.ID, f.request.Preview.Planned.Objects[change.Key])
 				return &fault.ObjectError{
 					ID:     change.ID,
 					Origin: change.Origin,
 					Title:  "A PVC that is still mounted would be deleted",
-					Err: fmt.Errorf("it mounts %s, which Kubernetes deletes together with %s",
-						mount.Printed(lost.ID, change.ID, f.request.Preview.Planned.Objects[change.Key]),
-						lost.DataOwner),
+					Err:    fmt.Errorf("it mounts %s, which Kubernetes deletes together with %s", printed, lost.DataOwner),
 					Advice: "To keep the data, first apply whenDeleted: Retain in the persistentVolumeClaimRetentionPolicy of that StatefulSet, " +
 						"with the former names and version. To delete the data, remove the mount.",
 				}

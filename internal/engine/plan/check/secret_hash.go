@@ -58,9 +58,12 @@ func formerHash(change *decide.Change, pointer string) any {
 // hash, too, because that may have the key of a lost record: another hash would restart the pods.
 func sameSecrets(p preview.Preview, changes []*decide.Change, change *decide.Change, pointer string) bool {
 	if p.Baseline.Record != nil {
-		return p.Baseline.Prior != nil &&
-			valueInStateJSON(p.Baseline.Prior.Objects[change.Key], pointer) ==
-				valueInStateJSON(p.Planned.Objects[change.Key], pointer)
+		if p.Baseline.Prior == nil {
+			return false // A create that finds a record has no state to compare with.
+		}
+		before := valueInStateJSON(p.Baseline.Prior.Objects[change.Key], pointer)
+		after := valueInStateJSON(p.Planned.Objects[change.Key], pointer)
+		return before == after
 	}
 
 	// Without the key, the plan cannot tell whether a masked value has changed.

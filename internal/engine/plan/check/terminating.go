@@ -29,8 +29,8 @@ func spreadDeletions(live observe.LiveObjects) {
 	}
 
 	for id, obj := range live {
-		if since := cmp.Or(types[id.GroupKind()], namespaces[id.Namespace]); since != nil &&
-			obj.GetDeletionTimestamp() == nil {
+		since := cmp.Or(types[id.GroupKind()], namespaces[id.Namespace])
+		if since != nil && obj.GetDeletionTimestamp() == nil {
 			live[id] = obj.DeepCopy()
 			live[id].SetDeletionTimestamp(since)
 		}

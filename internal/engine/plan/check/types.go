@@ -68,8 +68,11 @@ func checkUnserved(
 		}
 	}
 
+	change.Action = decide.Create
+	change.Unchecked = notServed.Error()
+	change.Unserved = true
 	// Whoever provides the kind may also create the object.
-	change.Action, change.Unchecked, change.Unserved, change.CreateOrAdopt = decide.Create, notServed.Error(), true, true
+	change.CreateOrAdopt = true
 	return requireOperator(peers, c, change, notServed)
 }
 

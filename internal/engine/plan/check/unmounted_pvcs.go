@@ -54,12 +54,12 @@ func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 		}
 
 		for _, mount := range workload.mounts {
-			// List the PVCs only if the manifests suggest that one of them loses its mount.
-			if mount.Masked || !slices.ContainsFunc(mount.Assumed(), func(pvc object.ID) bool {
-				return !after.Cover(pvc)
-			}) {
+			// List the PVCs only if the manifests suggest that one of them loses its mount. A masked name tells nothing.
+			losesMount := func(pvc object.ID) bool { return !after.Cover(pvc) }
+			if mount.Masked || !slices.ContainsFunc(mount.Assumed(), losesMount) {
 				continue
 			}
+
 			pvcs, total := pvcsWithData(ctx, f.checker.Access, &lists, mount)
 			lost := slices.DeleteFunc(pvcs, func(pvc object.ID) bool {
 				// The start of a stopped StatefulSet is too late for a warning, because its former name is
@@ -99,9 +99,8 @@ func mountsAfter(s *session.Access, change *decide.Change) loss.Mounts {
 		return live
 	}
 
-	return append(mounts, slices.DeleteFunc(live, func(mount loss.Mount) bool {
-		return !send.KeepsMount(s, change, mount)
-	})...)
+	staying := slices.DeleteFunc(live, func(mount loss.Mount) bool { return !send.KeepsMount(s, change, mount) })
+	return append(mounts, staying...)
 }
 
 // formerWorkloads returns the objects as they are before the apply, with their mounts. It leaves out those that
@@ -137,7 +136,9 @@ func (f *findings) formerWorkloads() (all []formerWorkload) {
 		// A move in two runs begins with an orphan that keeps running. A rename also adds objects, or its failed
 		// apply has.
 		onlyOrphaned := removal.Orphan && !addsObjects && item.Phase != record.DeletionScheduled
-		if !moves && !onlyOrphaned && !item.OwnedByOthers && !item.Hook && !item.MayBeAbsent() {
+		// MayBeAbsent is true of a purged object, and of a finished Job that expires.
+		isLastingOwnObject := !item.OwnedByOthers && !item.Hook && !item.MayBeAbsent()
+		if isLastingOwnObject && !moves && !onlyOrphaned {
 			add(item.ID, f.live[item.ID], item.Planned)
 		}
 	}

@@ -39,7 +39,9 @@ func (x objectChecker) ifReadable(
 		return notices, err
 	}
 
-	change.Unreadable, change.Live, change.Action = true, nil, presumedAction(change)
+	change.Action = presumedAction(change)
+	change.Unreadable = true
+	change.Live = nil
 	change.Unchecked = "its kind cannot be read now: " + x.access.ServerText(change.ID, err)
 	return nil, nil
 }
@@ -77,9 +79,8 @@ func resolve(
 ) ([]*component.Want, map[object.ID]*cluster.NotServedError, observe.Unreadable, error) {
 	undiscovered := undiscoveredKinds(ctx, s, p.Desired.Rendered.Wants)
 	isUndiscovered := func(want *component.Want) bool { return undiscovered[want.ID.GroupKind()] != nil }
-	wants, unserved, err := observe.Resolve(
-		ctx, s, p.Component, slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Wants), isUndiscovered),
-	)
+	discovered := slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Wants), isUndiscovered)
+	wants, unserved, err := observe.Resolve(ctx, s, p.Component, discovered)
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -105,7 +106,8 @@ func undiscoveredKinds(ctx context.Context, s *session.Access, wants []*componen
 	asked := map[schema.GroupVersionKind]bool{}
 	for _, want := range wants {
 		gvk := want.Object.GroupVersionKind()
-		if asked[gvk] || want.Type.Resource.Resource != "" || object.IsBuiltin(gvk.Group) {
+		hasType := want.Type.Resource.Resource != ""
+		if asked[gvk] || hasType || object.IsBuiltin(gvk.Group) {
 			continue
 		}
 		asked[gvk] = true

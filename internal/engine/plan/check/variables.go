@@ -13,7 +13,8 @@ import (
 func (x objectChecker) convertVariables(ctx context.Context) {
 	for _, change := range x.changes {
 		kind := change.ID.GroupKind()
-		switch newCRD, comes := x.owners.Peers.ChangingTypes.Load(kind); {
+		newCRD, comes := x.owners.Peers.ChangingTypes.Load(kind)
+		switch {
 		case comes && !send.HasUnknownTypes(change):
 			// There is nothing to convert, and the published schema is about to be outdated.
 		case comes:

@@ -49,10 +49,11 @@ func (pl Planner) Continue(
 	})
 
 	v.Planned = v.Planned.WithAdoptions(result.Changes, approved)
-	return &Plan{
+	continued := &Plan{
 		Preview:        v,
 		Checked:        result,
 		Replaced:       p.Replaced,
 		approvedLosses: p.approvedLosses,
-	}, errors.Join(readErr, err)
+	}
+	return continued, errors.Join(readErr, err)
 }

@@ -35,8 +35,8 @@ func (pl Planner) Offline(
 	p := uncheckedPlan(v)
 	if prior == nil && !p.Suspended {
 		// Of the checks of a create, the one for Flux and Argo CD can go by the manifests alone.
-		p.Checked.Warnings = notice.Warnings(comp.String(),
-			notice.GitOpsWithoutCluster(pl.Access.Options.AnnotationPrefix, v.Desired.Rendered.Wants))
+		notices := notice.GitOpsWithoutCluster(pl.Access.Options.AnnotationPrefix, v.Desired.Rendered.Wants)
+		p.Checked.Warnings = notice.Warnings(comp.String(), notices)
 	}
 	return pl.accountForPeers(ctx, p, options, nil)
 }

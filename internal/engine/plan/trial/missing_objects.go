@@ -63,22 +63,22 @@ var (
 // failingLine returns the line of a chart's template at which the rendering has failed. It is empty if that is not
 // known, as in a packed subchart.
 func failingLine(files fs.FS, failure error) string {
-	about, ok := errors.AsType[*object.Error](failure)
+	objectErr, ok := errors.AsType[*object.Error](failure)
 	if !ok {
-		return ""
+		return "" // The error names no file.
 	}
-	at := position.FindStringSubmatch(about.Err.Error())
-	if at == nil {
+	match := position.FindStringSubmatch(objectErr.Err.Error())
+	if match == nil {
 		return ""
 	}
 
-	text, err := fs.ReadFile(files, about.Origin.File)
+	text, err := fs.ReadFile(files, objectErr.Origin.File)
 	if err != nil {
-		text, _ = fs.ReadFile(files, at[1]) // The origin of an inline file is not its path.
+		text, _ = fs.ReadFile(files, match[1]) // The origin of an inline file is not its path.
 	}
 
 	lines := strings.Split(string(text), "\n")
-	number, _ := strconv.Atoi(at[2])
+	number, _ := strconv.Atoi(match[2])
 	if number >= 1 && number <= len(lines) {
 		return lines[number-1]
 	}

@@ -15,6 +15,7 @@ import (
 // names no changed object, because a mere possibility excuses no error.
 func (pc *peerCheck) possibleInfluence(ctx context.Context, t trial) *notice.Influence {
 	unknown := slices.DeleteFunc(slices.Clone(t.future.Effects), func(e forecast.Effect) bool { return !e.Unknown })
+	// A plan without a cluster does not know what the cluster lacks, so any kind would seem to be missing.
 	if len(unknown) == 0 || pc.current.Baseline.IsOffline() {
 		return nil
 	}
@@ -50,7 +51,7 @@ func (pc *peerCheck) decisiveAPIs(ctx context.Context) []string {
 		return nil
 	}
 	t, apis := pc.installableAPIs(ctx)
-	if len(apis) == 0 || t.influence(ctx, apis...) == nil {
+	if len(apis) == 0 || t.findInfluence(ctx, apis...) == nil {
 		return nil
 	}
 	return apis

@@ -32,7 +32,7 @@ func TestFewest(t *testing.T) {
 		"versions beyond the limit stay untried": {many, needs(many[0]), slices.Concat(many[:1], many[maxSuspects:])},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, fewest(c.apis, c.areEnough)); diff != "" {
+			if diff := cmp.Diff(c.want, fewestAPIs(c.apis, c.areEnough)); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -33,21 +33,23 @@ func ReadAwaited(
 	for _, want := range wants {
 		change := &decide.Change{Want: want, Action: decide.Await, Privacy: c.Privacy(want.Key)}
 		found.Changes = append(found.Changes, change)
+
+		// Each step that gets further replaces the reason: the kind is served, then the object exists.
 		notReadyReason := "its kind is not served yet"
 		readable := true
-
 		if unserved[want.ID] == nil {
-			change.Live, notReadyReason, err = readOther(ctx, s, want.Type, want.ID)
+			change.Live, notReadyReason, err = readExternal(ctx, s, want.Type, want.ID)
 			if err != nil {
 				return found, err
 			}
 
-			// readOther gives a reason only if it cannot read the object.
+			// readExternal gives a reason only if it cannot read the object.
 			readable = notReadyReason == ""
 			notReadyReason = cmp.Or(notReadyReason, "it does not exist")
 		}
 
 		if change.Live != nil {
+			// The component never writes the object, so the plan names its differences from the manifest.
 			found.Notices = append(found.Notices, notice.Unwritten(ctx, s, change)...)
 			result := s.Readiness(change.Live, want.Policies.StatusHints)
 			notReadyReason = s.Clean(result.Message)
@@ -58,9 +60,11 @@ func ReadAwaited(
 
 		switch {
 		case !nothingToDo:
+			// The apply will wait for the object.
 			found.Notices = append(found.Notices, notice.Awaited(want.ID, notReadyReason)...)
 		case readable && !c.Stopped:
-			// No apply follows that could notice the problem. An object that cannot be read may well be ready.
+			// No apply follows that could notice the problem. An object that cannot be read may well be ready, and a
+			// stopped component runs no pods that could need it.
 			found.Notices = append(found.Notices, notice.Lost(want.ID, notReadyReason)...)
 		}
 	}

@@ -27,12 +27,13 @@ func (x objectChecker) checkCRD(ctx context.Context, change *decide.Change) ([]n
 	if !changesCRDInPlace(change) {
 		return nil, nil
 	}
+	// Only a CRD from crds/ is held back for being older, and only if the live one is somebody else's work.
 	if change.Origin.Folder != object.ChartCRDs || !x.isInstalledByOthers(change) {
 		return x.checkStored(ctx, change)
 	}
 
 	// The chart's CRD meets one that somebody else has installed, such as the Gateway API of the platform.
-	if err := x.holdNewer(ctx, change); err != nil {
+	if err := x.holdBackDowngrade(ctx, change); err != nil {
 		return nil, err
 	}
 	if change.CRDHeldBack {
@@ -80,6 +81,7 @@ func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) (
 	case err != nil:
 		return nil, err
 	case mayHoldBack && report.TakesAway():
+		// This comes first, because a CRD that is held back has no effects to warn of.
 		change.CRDHeldBack = true
 		return notice.CRDHeldBack(change, report), refuseIfHeldCRDIsNeeded(change, x.changes, report)
 	case question == stored.AllEffects:

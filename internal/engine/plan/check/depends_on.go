@@ -45,10 +45,11 @@ func checkDependsOn(
 	var problems []error
 	for _, change := range set.Changes {
 		for _, id := range change.Policies.DependsOn {
-			problem := contradiction(change, own[id])
+			problem := checkWaveOrder(change, own[id])
 			if own[id] == nil {
+				// The component does not contain the dependency, so it has to exist in the cluster.
 				var err error
-				problem, err = awaitOther(ctx, s, rendered, set, change, id)
+				problem, err = awaitExternal(ctx, s, rendered, set, change, id)
 				if err != nil {
 					return nil, err
 				}
@@ -92,10 +93,10 @@ func (a absentDependency) Error() string {
 // objects.
 func deferAbsent(problems []error) (rest []error, notices []notice.Notice) {
 	for _, problem := range problems {
-		of, _ := errors.AsType[*fault.ObjectError](problem)
+		objectErr, _ := errors.AsType[*fault.ObjectError](problem)
 		if absent, ok := errors.AsType[absentDependency](problem); ok {
 			// The warning needs only the ID of the dependent object, and the reason.
-			unchecked := &decide.Change{Want: &component.Want{ID: of.ID}, Unchecked: absent.Error()}
+			unchecked := &decide.Change{Want: &component.Want{ID: objectErr.ID}, Unchecked: absent.Error()}
 			notices = append(notices, notice.Unchecked([]*decide.Change{unchecked})...)
 		} else {
 			rest = append(rest, problem)
@@ -119,9 +120,9 @@ func cycleError(change *decide.Change, cycle []object.ID) error {
 	}
 }
 
-// contradiction returns an error if the waves would apply an object before the one it needs, or delete it
+// checkWaveOrder returns an error if the waves would apply an object before the one it needs, or delete it
 // afterwards. needed is nil if it is not in the component.
-func contradiction(change, needed *decide.Change) error {
+func checkWaveOrder(change, needed *decide.Change) error {
 	switch {
 	case needed == nil:
 		return nil
@@ -135,9 +136,9 @@ func contradiction(change, needed *decide.Change) error {
 	return nil
 }
 
-// awaitOther adds an object to the plan that does not belong to the component, but that an object of the
+// awaitExternal adds an object to the plan that does not belong to the component, but that an object of the
 // component depends on. It returns a problem if that object does not exist.
-func awaitOther(
+func awaitExternal(
 	ctx context.Context, s *session.Access, rendered *desired.Rendered, set *decide.ChangeSet, change *decide.Change,
 	id object.ID,
 ) (problem, err error) {
@@ -152,6 +153,8 @@ func awaitOther(
 		return nil, nil
 	}
 
+	// The component declares the object with the reconcile policy never. set.Awaited lacks it if the caller has not
+	// read such objects, as in [Checker.ValidObjects].
 	if rendered.Awaits(id.String()) {
 		return nil, nil
 	}
@@ -160,21 +163,22 @@ func awaitOther(
 	served, err := s.Cluster.Catalog.TypeFor(ctx, id.GroupKind().WithVersion(""))
 	if err != nil {
 		if cluster.ReasonOf(err) == cluster.NotServed {
-			return missing, nil
+			return missing, nil // The cluster lacks the kind, so the object cannot exist.
 		}
 		return nil, s.ConnectionError(err)
 	}
 
-	live, unknown, err := readOther(ctx, s, served, id)
+	live, whyUnreadable, err := readExternal(ctx, s, served, id)
 	if err != nil {
 		return nil, err
 	}
 
 	// Only an object that is known to be absent is a problem. One that cannot be read now may exist.
-	if unknown == "" && live == nil {
+	if whyUnreadable == "" && live == nil {
 		return missing, nil
 	}
 
+	// There is no manifest of the object, so one with only its name stands in.
 	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(served.GVK)
 	obj.SetNamespace(id.Namespace)

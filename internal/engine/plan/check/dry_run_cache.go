@@ -43,7 +43,7 @@ func (c *DryRunCache) Key(parts ...string) string {
 	defer c.mu.Unlock()
 	c.load()
 	if c.key == nil {
-		return ""
+		return "" // There is no folder, or the secret key could not be stored in it.
 	}
 	return object.KeyedHash(c.key, strings.Join(parts, "\n"))
 }
@@ -56,7 +56,7 @@ func (c *DryRunCache) Knows(key string) bool {
 	return ok && key != "" && time.Since(at) < dryRunLifetime
 }
 
-// Add remembers that an object passed a dry-run.
+// Add remembers that an object passed a dry-run. key comes from [DryRunCache.Key], and is ignored if it is empty.
 func (c *DryRunCache) Add(key string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -67,7 +67,7 @@ func (c *DryRunCache) Add(key string) {
 	}
 }
 
-// Save writes the new entries for the next process.
+// Save writes the new entries for the next process. It ignores errors, because a lost entry only costs a dry run.
 func (c *DryRunCache) Save() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -109,6 +109,7 @@ func (c *DryRunCache) load() {
 		if added := time.Unix(seconds, 0); time.Since(added) < dryRunLifetime {
 			c.entries[key] = added
 		} else {
+			// The line has expired, or is malformed.
 			delete(c.entries, key)
 		}
 	}
@@ -127,6 +128,7 @@ func (c *DryRunCache) rewrite() {
 		text = fmt.Appendf(text, "%d %s\n", added.Unix(), key)
 	}
 
+	// Replace the file in one step, so that no other process reads half of it.
 	temporary, err := os.CreateTemp(c.dir, "passed-*")
 	if err != nil {
 		return
@@ -148,6 +150,7 @@ func (c *DryRunCache) loadKey() []byte {
 	if key, err := os.ReadFile(path); err == nil && len(key) == 32 {
 		return key
 	}
+
 	key := make([]byte, 32)
 	if _, err := rand.Read(key); err != nil {
 		return nil

@@ -14,16 +14,19 @@ import (
 // was never bound. If it may not be recreated, the refusal is returned.
 func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refusal error) (send.Prediction, error) {
 	by := send.AuthorOf(t.base.Found)
-	// A StatefulSet that keeps its pods is updated as far as possible before it is recreated.
+
+	// A StatefulSet can be recreated without its pods, which its successor adopts. The apply first updates it as far
+	// as possible. firstUpdate is that update, or nil if there is none.
 	var firstUpdate *decide.Change
 	switch {
 	case !send.KeepsPods(change):
 		// Any other object is recreated in one step.
 	case change.MayBeRecreated(t.access.Options.FieldManager):
+		// The policy allows any immutable change, so the update leaves out the immutable fields.
 		firstUpdate = send.MutablePart(t.access, change)
 	default:
 		// Without the policy, only the sizes of the PVC templates may be in the way. The dry run below refuses any
-		// other immutable change.
+		// other immutable change. WithoutGrowth returns nil if no template grows.
 		firstUpdate = send.WithoutGrowth(t.access, change)
 	}
 
@@ -42,6 +45,7 @@ func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refu
 
 	change.Action = decide.Recreate
 	change.Immutable = true
+	// With this action, TryUpdate tries the recreation. Only the first update tells whether pods restart.
 	_, err := send.TryUpdate(ctx, t.access, by, change)
 	return send.Prediction{Pods: updated.Pods}, err
 }
@@ -51,11 +55,13 @@ func (t dryRunner) tryResizePVCs(ctx context.Context, change *decide.Change) ([]
 	if change.Action != decide.Recreate {
 		return nil, nil
 	}
+
 	pvcs, err := send.ResizedPVCs(ctx, t.access, change)
 	for i := 0; i < len(pvcs) && err == nil; i++ {
 		err = pvcs[i].Enlarge(ctx, t.access, cluster.DryRun)
 	}
 	if err != nil {
+		// A refusal that the run may resolve, such as a missing permission, becomes a warning.
 		err = t.judgeRefusal(change, err)
 	}
 	return notice.ResizedPVCs(pvcs), err

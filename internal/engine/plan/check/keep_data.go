@@ -63,7 +63,7 @@ func KeepUnnamedData(
 }
 
 // refuseProtectedPVCs returns an error if the deletion of an object would take along PVCs that are marked to be kept.
-// keep says how to prevent the deletion.
+// keep says how to prevent the deletion. With skip_safeguards, there is no error.
 func (c Consent) refuseProtectedPVCs(s *session.Access, dataOwner loss.DataOwner, keep string) error {
 	observe.ReadPVCPolicies(s, dataOwner.PVCs)
 	protected := slices.DeleteFunc(loss.Of(dataOwner, nil), func(pvc loss.Data) bool {

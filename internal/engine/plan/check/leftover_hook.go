@@ -18,11 +18,14 @@ func (o *owners) isLeftover(ctx context.Context, change *decide.Change, ownershi
 	if !o.options.mayReplaceLeftover(change.Key) || !observe.IsLeftoverHook(change.Want, change.Live, ownership) {
 		return false, nil
 	}
+
+	// An install task is a Job or a Pod that runs as a hook, but not at upgrades.
 	hasInstalled := change.IsInstallTask() && !diagnosis.HasFailed(change.Live)
 	// A takeover has install hooks only if Helm has never finished the installation.
 	if !hasInstalled || o.IsTakingOver() {
 		return true, nil
 	}
+
 	running, err := o.adoptsApplication(ctx)
 	return !running, err
 }
@@ -38,6 +41,7 @@ func (o *owners) adoptsApplication(ctx context.Context) (bool, error) {
 		}
 
 		live, err := o.Access.Get(ctx, want.Type, want.ID)
+		// A workload that the user may not read counts as absent.
 		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
 			return false, err
 		}
@@ -58,6 +62,7 @@ func (o *owners) isAdopted(live *unstructured.Unstructured) bool {
 		// It belongs to this component, which may have adopted it in a failed apply.
 		return o.Access.OwnerLabels().IsAdopted(live) && !o.replaced
 	default:
+		// It belongs to another component, which this one replaces after a rename.
 		return !o.options.replaces(owner.ID)
 	}
 }

@@ -19,6 +19,7 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 	base := f.request.Preview.Baseline
 	switch {
 	case f.request.Replaced && base.Record == nil:
+		// The record of the replaced component is lost, and the next case needs it.
 		return f.unrecordedLoadBalancers(ctx)
 	case f.request.Replaced:
 		// A replacement deletes the Services of the old component, also those that the new one has.
@@ -30,6 +31,7 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 	for _, change := range f.changeSet.Changes {
 		switch {
 		case !traffic.HasLoadBalancer(change.Live):
+			// The object is no Service whose load balancer has an address.
 		case change.Action == decide.Recreate:
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceRecreated))
 		case f.getsAnotherType(change):
@@ -37,6 +39,7 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 		}
 	}
 
+	// The unwanted objects have the reconcile policy absent.
 	for _, unwanted := range f.unwanted.deleted {
 		if traffic.HasLoadBalancer(unwanted.Live) {
 			notices = append(notices, notice.LoadBalancerEnds(unwanted.Removal.Item.ID, notice.ServiceDeleted))
@@ -67,15 +70,15 @@ func (f *findings) getsAnotherType(change *decide.Change) bool {
 	case corev1.ServiceTypeClusterIP, corev1.ServiceTypeNodePort, corev1.ServiceTypeExternalName:
 		return true
 	case "":
-		// Somebody may have exposed the Service with kubectl patch, which the update undoes.
+		// The manifest sets no type. Somebody may have exposed the Service with kubectl patch, which the update undoes.
 		return !send.KeepsField(f.checker.Access, change, fields.PathOf("/spec/type"))
 	default:
 		return false
 	}
 }
 
-// unrecordedLoadBalancers names those of a replaced component whose record is lost. The manifests stand for the
-// inventory, and no list has returned the objects.
+// unrecordedLoadBalancers names the load balancers of a replaced component whose record is lost. The new manifests
+// stand in for its inventory. Each Service is read by name, because such a plan has listed no objects.
 func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notice.Notice) {
 	for _, change := range f.changeSet.Changes {
 		isReplacedService := traffic.IsService(change.ID) && change.Action == decide.Create
@@ -83,7 +86,9 @@ func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notic
 		if !isReplacedService || outlivesComponent {
 			continue
 		}
-		live, _ := f.checker.Access.Get(ctx, change.Type, change.ID) // The dry run reports an object that cannot be read.
+
+		// The dry run reports an object that cannot be read.
+		live, _ := f.checker.Access.Get(ctx, change.Type, change.ID)
 		if traffic.HasLoadBalancer(live) {
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceReplaced))
 		}

@@ -17,8 +17,9 @@ import (
 )
 
 // newDataToPurge returns the objects with data that the apply purges after it has created them, or that a failed
-// create has left to be purged. No plan can name the PVCs that such a custom resource will own.
-func newDataToPurge(req Request, changes []*decide.Change) (own loss.NamedLosses) {
+// create has left to be purged. To purge is to delete an object once it has done its work (annotation purge-order).
+// No plan can name the PVCs that such a custom resource will own, so their loss counts as announced.
+func newDataToPurge(req Request, changes []*decide.Change) (purged loss.NamedLosses) {
 	for _, change := range changes {
 		mayHoldData := loss.IsData(change.ID.GroupKind()) || loss.IsCustom(change.ID.GroupKind())
 		if change.Policies.PurgeOrder == nil || !mayHoldData {
@@ -31,10 +32,10 @@ func newDataToPurge(req Request, changes []*decide.Change) (own loss.NamedLosses
 		recreatedByUpdate := !isCreate && (change.Action == decide.Recreate || terminating)
 		if change.Live == nil || fromFailedCreate || recreatedByUpdate {
 			// The object that is purged is one that this apply, or the failed create, has made.
-			own = append(own, loss.Data{ID: change.ID})
+			purged = append(purged, loss.Data{ID: change.ID})
 		}
 	}
-	return own
+	return purged
 }
 
 // refuseLosses returns an error for each write that would destroy data which the plan does not name. The
@@ -48,8 +49,10 @@ func refuseLosses(
 ) (problems []error) {
 	var pvcs cluster.PVCLists
 	for _, change := range changes {
+		// A replacement first orphans the data, and then plans again. A new object has no data yet, and most kinds
+		// never have any.
 		if req.Replaced || change.Live == nil || !loss.IsDataOwner(change.ID.GroupKind()) {
-			continue // A replacement first orphans the data, and then plans again.
+			continue
 		}
 
 		// The content is known only at apply, has been written already, or is not written at all.
@@ -72,7 +75,7 @@ func refuseLosses(
 
 		err = refuseWrite(ctx, s, req, change, namedLosses)
 		if cluster.IsUnnamedLoss(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
-			// Only its reapply interval has passed, which no plan can announce.
+			// The plan shows no change of the object: only its reapply interval has passed. So skip the write.
 			change.Action = decide.Keep
 			err = nil
 		}
@@ -89,6 +92,7 @@ func refuseDeletion(
 ) error {
 	purged := change.Policies.PurgeOrder != nil && !change.IsOwnedByOthers()
 	deleted := change.Action == decide.Recreate || purged
+	// A StatefulSet can be deleted in any case. PVCs that are not announced, or marked to be kept, then stay.
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
 		return nil
 	}
@@ -101,6 +105,7 @@ func refuseDeletion(
 	prefix := s.Options.AnnotationPrefix
 	lost := consent.NamedLosses.Lacks(loss.Of(dataOwner, nil))
 	if len(lost) == 0 {
+		// The plan names all of the data. But a PVC may have a delete policy that keeps it.
 		keep := "remove the update policy recreate or the annotation " + prefix + "/purge-order"
 		return consent.refuseProtectedPVCs(s, dataOwner, keep)
 	}
@@ -110,6 +115,7 @@ func refuseDeletion(
 		what = "the data of " + phrase.Listed(loss.Keys(lost))
 	}
 
+	// The advice depends on why the object is deleted: for an immutable field, or because an annotation says so.
 	if change.Immutable {
 		return &fault.ObjectError{
 			ID:     change.ID,
@@ -143,6 +149,7 @@ func refuseWrite(
 	live := observe.SnapshotOf(s, change.Live, send.AdoptionOf(change))
 	switch change.Action {
 	case decide.Patch:
+		// undo has the values from before an earlier version of the patch. They return if the patch drops a field.
 		var undo *patch.Undo
 		if change.Recorded != nil {
 			undo = change.Recorded.Undo
@@ -153,10 +160,12 @@ func refuseWrite(
 			return nil //nolint:nilerr // The check of the patch has reported it.
 		}
 	case decide.Update, decide.Adopt:
+		// The snapshot above describes the object.
 	default:
-		return nil
+		return nil // No other action writes to the live object.
 	}
 
+	// The rules are the fields that decide about data, such as replicas, whenScaled and the reclaim policy.
 	after := decide.RulesAfter(live, change.Want)
 	// Only with whenScaled: Delete do the PVCs of the StatefulSet have to be listed.
 	if after.DeletesSurplusPVCs() {

@@ -45,7 +45,7 @@ func announceDeletions(
 	var problems []error
 	for _, removal := range removals {
 		if removal.Orphan {
-			continue
+			continue // The object stays in the cluster.
 		}
 
 		at := moves.ObjectOf(owner, removal.Item.ID)

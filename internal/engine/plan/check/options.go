@@ -39,7 +39,8 @@ type Options struct {
 	ApprovedLosses []string
 }
 
-// replaces reports whether the component of an owner is deleted before this create.
+// replaces reports whether the component of an owner is deleted before this create. Either Terraform has named its
+// instance, or that is tainted.
 func (o Options) replaces(owner string) bool {
 	if o.Replaces != nil && o.Replaces.Owner == owner {
 		return true
@@ -61,6 +62,7 @@ func (o Options) DispositionOf(base record.Baseline) replacements.Disposition {
 	case base.IsCreate() && base.Record == nil && o.replaces(base.Owner.ID):
 		return replacements.Replaced // Its record is lost.
 	case !base.CreateFindsRecord():
+		// This is an update, or there is no component of this name.
 		return replacements.Unclaimed
 	case o.Replaces != nil && o.Replaces.Instance == base.Record.Instance:
 		// Terraform has named the instance that it replaces, and the record is that instance's.

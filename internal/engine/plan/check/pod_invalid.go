@@ -19,9 +19,10 @@ import (
 // limit that another tool sets. The tried Pod can then be invalid or too large, although they are not.
 func sharesPodSpec(s *session.Access, change *decide.Change) bool {
 	if change.Live == nil {
-		return false
+		return false // A new workload has only what its manifest says.
 	}
 
+	// ignore_fields may leave the whole pod spec, or a part of it, to others.
 	template, _ := object.PodTemplateAt(change.ID.GroupKind())
 	spec := template + "/spec"
 	ignored := jsonvalue.ExpandAll(change.Object.Object, change.Ignored)

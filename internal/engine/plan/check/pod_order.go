@@ -24,6 +24,7 @@ type turn struct {
 // isAfter reports whether a turn begins only when another one is ready.
 func (t turn) isAfter(other turn) bool {
 	if t.event != "" && other.event != "" {
+		// Both are hooks, which run one at a time in Helm's order.
 		return component.CompareHooks(t.want, other.want) > 0
 	}
 
@@ -51,6 +52,7 @@ func turnOf(p preview.Preview, change *decide.Change, all []*decide.Change) (_ t
 			continue
 		}
 
+		// A hook runs in a wave if annotations order it, or if another object depends on it.
 		first := turn{want: step.Want, event: step.Event}
 		needed := slices.ContainsFunc(all, func(other *decide.Change) bool {
 			return slices.Contains(other.Policies.DependsOn, change.ID)
@@ -59,6 +61,7 @@ func turnOf(p preview.Preview, change *decide.Change, all []*decide.Change) (_ t
 			first.event = ""
 		}
 
+		// A hook has no other turn. A regular object has its own, unless the hook with its ID comes earlier.
 		if change.Hook != nil || own.isAfter(first) {
 			return first, true
 		}
@@ -76,7 +79,8 @@ type lateRequirement struct {
 	written, awaited turn
 }
 
-// lateRequirementsOf returns what the pods of a workload would wait for in vain, unless it exists already.
+// lateRequirementsOf returns the objects that the pods of a workload require, but that the apply writes only when
+// these pods are ready. Unless such an object exists already, the apply waits in vain.
 func lateRequirementsOf(p preview.Preview, t *podTrial, all []*decide.Change) (late []lateRequirement) {
 	awaited, written := turnOf(p, t.change, all)
 	if !written || !blocksLaterTurns(p.Component, t.change, awaited) {
@@ -102,6 +106,7 @@ func blocksLaterTurns(c component.Component, workload *decide.Change, at turn) b
 	if at.event != "" {
 		return workload.IsTask()
 	}
+	// The apply does not wait for the pods of a CronJob.
 	return workload.ID.Kind != "CronJob" && decide.NeedsWait(c, workload)
 }
 
@@ -117,6 +122,7 @@ func (r lateRequirement) reason(live *unstructured.Unstructured, waves component
 
 		lacks = "gets a required key"
 	}
+
 	order := r.awaited.want.Policies.ApplyOrder
 	if r.awaited.event != "" {
 		// A hook runs before the wave of its order, so the object needs the wave before.

@@ -46,6 +46,7 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 		}
 		return strings.Contains(id.Name, obj.GetName()) || jsonvalue.ContainsText(obj.Object, isName)
 	case !inNamespace:
+		// The manifests of the remaining cases only provide objects in their own namespace.
 		return false
 	case isWorkload:
 		return setsUp(obj, id)
@@ -125,6 +126,8 @@ func letsCreate(obj *unstructured.Unstructured, resource string) (lets bool) {
 		grants := has(rule["apiGroups"], "") && has(rule["resources"], resource) && has(rule["verbs"], "create")
 		lets = lets || grants
 	})
+
+	// These roles come with Kubernetes, and allow to create Secrets and ConfigMaps.
 	role, _, _ := unstructured.NestedString(obj.Object, "roleRef", "name")
 	return lets || slices.Contains([]string{"cluster-admin", "admin", "edit"}, role)
 }
@@ -136,6 +139,8 @@ func setsUp(workload *unstructured.Unstructured, id object.ID) bool {
 		isStatefulSet := workload.GetKind() == object.StatefulSetKind.Kind
 		return isStatefulSet && id.GroupKind() == object.PVCKind && strings.Contains(id.Name, "-"+workload.GetName()+"-")
 	}
+
+	// A Job may run a command such as "kubectl create secret generic NAME".
 	pod := object.PodOf(workload)
 	return pod != nil && slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		return strings.Contains(strings.Join(slices.Concat(c.Command, c.Args), " "), id.Name)

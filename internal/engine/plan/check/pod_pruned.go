@@ -12,7 +12,8 @@ import (
 )
 
 // prunedRequirementsOf returns the Secrets, ConfigMaps and accounts that the apply prunes, although the pods of a
-// workload require them, as after existingSecret. The running pods do not notice, so the apply succeeds.
+// workload require them. For example, the user sets existingSecret to the Secret that the chart has rendered so far.
+// The running pods do not notice, so the apply succeeds.
 func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Change) (ids []object.ID) {
 	_, isWorkload := object.PodTemplateAt(change.ID.GroupKind())
 	// A Job or a Pod (a task) does not keep starting new pods.
@@ -21,7 +22,7 @@ func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Chan
 		return nil
 	}
 
-	// A stopped or paused workload needs them later.
+	// A stopped or paused workload needs them later. PodOf returns nil for such a one, so it gets a started copy.
 	started := change.Object.DeepCopy()
 	for _, field := range []string{"replicas", "suspend", "paused"} {
 		unstructured.RemoveNestedField(started.Object, "spec", field)

@@ -24,6 +24,7 @@ import (
 
 // announce tells the other components of the run which objects this one writes and deletes.
 func announce(peers *session.Peers, owner component.Owner, changes []*decide.Change, removals []*record.Removal) {
+	// The value is true for a deletion, and false for a write.
 	changing := deletedBy(removals)
 	for _, change := range changes {
 		if change.Action != decide.Keep && change.Action != decide.Await {
@@ -78,6 +79,8 @@ func (o *owners) otherChanges() (all []otherChange) {
 		}
 	}
 
+	// For -replace or a rename, Terraform passes the private state of the old instance. Of a tainted one, there is
+	// only the record.
 	var replaced record.Record
 	if former := o.options.Replaces; former != nil {
 		formerOwner := component.Owner{ID: former.Owner}
@@ -98,6 +101,7 @@ func (o *owners) otherChanges() (all []otherChange) {
 
 // awaitPlans waits briefly for the plans of other components. Without depends_on, Terraform plans them in any order.
 func (o *owners) awaitPlans(ctx context.Context) {
+	// This plan must not count as pending, or it would wait for itself.
 	o.Peers.Moves.EndPlan(o.Owner.ID)
 	o.Peers.Moves.AwaitPlans(ctx)
 }
@@ -107,38 +111,39 @@ func (o *owners) awaitPlans(ctx context.Context) {
 // A refusal may also be about an object that another component of the run writes or deletes. The plan then
 // only warns. The apply repeats the dry run before it changes anything, until the API server has noticed the change.
 func (x objectChecker) recheckRefused(
-	ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error,
+	ctx context.Context, changes []*decide.Change, notices [][]notice.Notice, problems []error,
 ) error {
 	grace, cancel := context.WithTimeout(ctx, x.access.RecheckGrace)
 	defer cancel()
 	awaitPlans := sync.OnceFunc(func() { x.owners.awaitPlans(ctx) })
 	x.recheckMoved(changes, problems, awaitPlans)
+
 	for i, change := range changes {
 		// The refusal may be about an object that this apply writes first, or else about one of another component.
-		change.NeedsFirst = explain(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix)
+		change.NeedsFirst = findResolvingWrite(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix)
 		if change.NeedsFirst != nil {
 			reason := "it needs " + change.NeedsFirst.String() + ", which the apply writes first"
-			found[i], problems[i] = x.checkDeferred(ctx, change, reason)
+			notices[i], problems[i] = x.checkDeferred(ctx, change, reason)
 		} else if refusal, ok := errors.AsType[*fault.ServerError](problems[i]); ok && dependsOnOthers(refusal) {
 			awaitPlans()
-			found[i], problems[i] = x.checkAfterOthers(ctx, grace, change, problems[i])
+			notices[i], problems[i] = x.checkAfterOthers(ctx, grace, change, problems[i])
 		}
 
 		// A denial that names no such object may still end with a write that the user has ordered before it.
 		if isDenial(problems[i]) {
-			found[i], problems[i] = x.checkDenied(ctx, change, problems[i])
+			notices[i], problems[i] = x.checkDenied(ctx, change, problems[i])
 		}
 		if problems[i] != nil && !isObjectError(problems[i]) {
-			return problems[i]
+			return problems[i] // An error such as a lost connection ends the plan.
 		}
 	}
 	return nil
 }
 
-// recheckMoved gives all refused objects that move here the same error. Their owner may be planned at the same time,
-// and announce their deletion only after the first of them were checked.
+// recheckMoved gives the same error to all refused objects that move here from a component which deletes them.
+// That component may be planned at the same time, and announce the deletions only after some were checked.
 func (x objectChecker) recheckMoved(changes []*decide.Change, problems []error, awaitPlans func()) {
-	moved := func(change *decide.Change) error {
+	moveProblem := func(change *decide.Change) error {
 		if change.Live == nil {
 			return nil
 		}
@@ -151,17 +156,18 @@ func (x objectChecker) recheckMoved(changes []*decide.Change, problems []error, 
 			refused = append(refused, i)
 		}
 	}
-	if !slices.ContainsFunc(refused, func(i int) bool { return moved(changes[i]) != nil }) {
+	if !slices.ContainsFunc(refused, func(i int) bool { return moveProblem(changes[i]) != nil }) {
 		return
 	}
 
 	awaitPlans()
 	for _, i := range refused {
-		problems[i] = cmp.Or(moved(changes[i]), problems[i])
+		problems[i] = cmp.Or(moveProblem(changes[i]), problems[i])
 	}
 }
 
-// dependsOnOthers reports whether an error is a refusal that other objects can cause.
+// dependsOnOthers reports whether an error is a refusal that other objects can cause. That is a quota, port or address
+// which is used up, a denial by admission, or a missing object such as the role of a binding.
 func dependsOnOthers(err error) bool {
 	return cluster.IsTaken(err) || cluster.ReasonOf(err) == cluster.Denied || cluster.IsGone(err)
 }
@@ -187,6 +193,7 @@ func (x objectChecker) checkAfterOthers(
 		advise(problem, adviceIfUnresolved(refusal, change, portOwners))
 		return nil, problem
 	case !x.owners.options.Apply:
+		// The other component has not been applied yet, so the plan only warns.
 		return x.checkDeferred(ctx, change, "the API server refuses it now because of "+resolving.String())
 	}
 
@@ -231,13 +238,14 @@ func exceedsQuota(err error) bool {
 // portOwnersOf returns the Services that have the address or port of a refused one, as far as the user may list them.
 func portOwnersOf(ctx context.Context, s *session.Access, change *decide.Change, refusal error) observe.LiveObjects {
 	if !cluster.IsTaken(refusal) || exceedsQuota(refusal) {
-		return nil
+		return nil // The refusal is not about a port or an address.
 	}
 
 	services, err := s.ProviderCluster().List(ctx, cluster.ServiceType, "", "")
 	if err != nil {
-		// The user may be allowed to list only the Service's own namespace.
-		services, _ = s.ProviderCluster().List(ctx, cluster.ServiceType, change.ID.Namespace, "") // The refusal is the error to report.
+		// The user may be allowed to list only the Service's own namespace. If that fails, too, the refusal is still
+		// the error to report.
+		services, _ = s.ProviderCluster().List(ctx, cluster.ServiceType, change.ID.Namespace, "")
 	}
 
 	portOwners := observe.LiveObjects{}

@@ -19,6 +19,8 @@ import (
 
 // refuseSecondWriters keeps a workload from starting on the exclusive PVC of one that leaves, as after a rename
 // with existingClaim. The former one runs until the prune, and a warning would not stop -auto-approve.
+//
+// A PVC is exclusive if its workload never gives it to two pods, not even during an update. A database relies on that.
 func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
 	for _, removal := range f.toRemove {
 		if removal.Item.OwnedByOthers || !object.ControlsPods(removal.Item.ID.GroupKind()) {
@@ -26,7 +28,8 @@ func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
 		}
 		former := f.removedWorkloadOf(removal)
 
-		// A replacement deletes the old workloads before it creates the new ones.
+		// A replacement deletes the old workloads before it creates the new ones. That does not cover an orphan, or a
+		// workload with the reconcile policy absent, which the apply deletes after the prune.
 		isDeletedFirst := f.request.Replaced && !former.Orphan && !former.unwanted
 		if len(former.exclusive) == 0 || isDeletedFirst {
 			continue
@@ -44,8 +47,10 @@ type removedWorkload struct {
 	*record.Removal
 	// last is the live object. If somebody has just deleted that, its pods can still be ending, and last is its
 	// manifest.
-	last      *unstructured.Unstructured
-	deleted   bool
+	last *unstructured.Unstructured
+	// deleted means that the workload is gone or terminating.
+	deleted bool
+	// exclusive are the mounts that the workload never gives to two pods.
 	exclusive loss.Mounts
 	// unwanted means that its reconcile policy is absent, so that a stop does not reach it.
 	unwanted bool
@@ -54,6 +59,7 @@ type removedWorkload struct {
 // removedWorkloadOf finds out what a workload that leaves the component has mounted last.
 func (f *findings) removedWorkloadOf(removal *record.Removal) removedWorkload {
 	w := removedWorkload{Removal: removal, last: f.live[removal.Item.ID]}
+	// A workload with the reconcile policy absent is not in the inventory, and was read separately.
 	for _, unwanted := range f.unwanted.deleted {
 		if unwanted.Removal == removal {
 			w.last = unwanted.Live
@@ -89,12 +95,14 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 	}
 
 	for _, mount := range mountsAfter(f.checker.Access, change) {
-		// The prune ends the former pods before a later start. But nothing stops an orphan, and no later plan knows it.
+		// A workload without replicas starts later, when the prune has ended the former pods. But nothing stops an
+		// orphan, and no later plan knows it.
 		startsAfterPrune := mount.HasNoPods && !former.Orphan
 		if mount.ReadOnly || startsAfterPrune {
 			continue
 		}
 
+		// For the PVC template of a StatefulSet, Assumed returns the PVC of each replica.
 		for _, pvc := range mount.Assumed() {
 			if !former.exclusive.Cover(pvc) || writesAlready(change, pvc) {
 				continue
@@ -138,8 +146,8 @@ func (f *findings) howToVacate(ctx context.Context, former removedWorkload, pvc 
 	return ""
 }
 
-// hasEndingPod asks the pods, because the status of a Deployment leaves out terminating ones. The status only counts
-// if they cannot be listed.
+// hasEndingPod reports whether a stopped or deleted workload still has a pod on a PVC. It lists the pods, because the
+// replicas in the status of a Deployment leave out terminating ones. The status only counts if that fails.
 func (f *findings) hasEndingPod(ctx context.Context, former removedWorkload, pvc object.ID) bool {
 	pods, err := diagnosis.ListPods(ctx, f.checker.Access, pvc.Namespace, diagnosis.SelectorOf(former.last))
 	if err != nil {
@@ -148,6 +156,7 @@ func (f *findings) hasEndingPod(ctx context.Context, former removedWorkload, pvc
 		wanted, _ := object.ReplicasOf(former.last.Object)
 		return replicas+terminating > wanted || former.last.GetDeletionTimestamp() != nil
 	}
+
 	return slices.ContainsFunc(diagnosis.RemainingPods(former.Item.ID, pods), func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool {
 			return volume.PersistentVolumeClaim != nil && volume.PersistentVolumeClaim.ClaimName == pvc.Name
@@ -159,6 +168,7 @@ func (f *findings) hasEndingPod(ctx context.Context, former removedWorkload, pvc
 // manifests still mount. It drops the losses of that StatefulSet, because their warning would only repeat the
 // error.
 func (f *findings) refuseLossOfMountedPVCs() (problems []error) {
+	// Each StatefulSet gets one error, however many PVCs it has.
 	refused := map[object.ID]bool{}
 	for _, lost := range f.losses {
 		goesWithStatefulSet := lost.Cause == preview.Deletion && lost.DataOwner.GroupKind() == object.StatefulSetKind

@@ -22,7 +22,7 @@ func keySecretHashes(p preview.Preview, changes []*decide.Change, pointer string
 	for _, change := range changes {
 		hash, ok := jsonvalue.ValueAt(change.Object.Object, pointer)
 		if !ok {
-			continue
+			continue // config_hash has put no hash of Secrets into this object.
 		}
 
 		next := any(object.KeyedHash(p.Baseline.HashKey(), object.LeafText(hash)))
@@ -30,6 +30,7 @@ func keySecretHashes(p preview.Preview, changes []*decide.Change, pointer string
 		case former == nil:
 			// The workload is new, or has no hash so far.
 		case sameSecrets(p, changes, change, pointer):
+			// Another hash would restart the pods for no reason.
 			next = former
 		case p.Baseline.Record == nil && object.RollsOut(change.Object.Object):
 			// Without a record, the plan cannot show that a masked value changes, so it announces the restart.
@@ -66,7 +67,7 @@ func sameSecrets(p preview.Preview, changes []*decide.Change, change *decide.Cha
 		return before == after
 	}
 
-	// Without the key, the plan cannot tell whether a masked value has changed.
+	// Without the record's key, the state cannot tell whether a masked value has changed. So compare the live Secrets.
 	var wanted, live []*unstructured.Unstructured
 	for _, other := range changes {
 		wanted = append(wanted, other.Object)

@@ -42,7 +42,10 @@ func (c ComponentFacts) Situation(
 	// If nothing else changes, no plan has announced that the Job runs again.
 	s.FailedJob = s.Failed && change.ID.GroupKind() == object.JobKind && !c.NothingToDo
 	if change.Live != nil {
+		// An older provider has written digests without a key. Restamp converts those, and leaves others as they are.
 		s.LiveDigest = record.Restamp(c.HashKey(), access.OwnerLabels().DigestOf(change.Live))
+
+		// Each of the following cases overrides the digest of those before it.
 		if s.LiveDigest != "" && !record.IsStampedWith(c.HashKey(), s.LiveDigest) && change.Recorded != nil {
 			// The digest was made with the key of a lost record. The object was compared with its
 			// manifest when the new record was written.

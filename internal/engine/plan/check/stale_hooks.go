@@ -21,7 +21,7 @@ type upgrade struct {
 // it, so it also holds after an apply that ends before the hook. It never matches the Job that the hook creates.
 func markStaleHooks(ownerLabels component.OwnerLabels, base record.Baseline, next upgrade, changes []*decide.Change) {
 	if !base.HasOwnRecord() {
-		return
+		return // Only the record of an earlier apply can prove that a hook has not started.
 	}
 
 	for _, change := range changes {

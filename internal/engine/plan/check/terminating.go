@@ -37,10 +37,10 @@ func spreadDeletions(live observe.LiveObjects) {
 	}
 }
 
-// recheckVanished checks the unchanged objects again whose type or Namespace does not exist. A deletion has ended
-// between their lists, so an apply would end without them.
+// recheckVanished checks the unchanged objects again whose CRD or Namespace does not exist. The plan has listed
+// these objects just before that deletion took them along. If it kept them, the apply would end without them.
 func (x objectChecker) recheckVanished(
-	ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error,
+	ctx context.Context, changes []*decide.Change, notices [][]notice.Notice, problems []error,
 ) error {
 	types := map[schema.GroupKind]bool{}
 	namespaces := map[string]bool{}
@@ -63,9 +63,9 @@ func (x objectChecker) recheckVanished(
 		}
 
 		change.Live = nil
-		found[i], problems[i] = x.check(ctx, change, nil, false)
+		notices[i], problems[i] = x.check(ctx, change, nil, false)
 		if problems[i] != nil && !isObjectError(problems[i]) {
-			return problems[i]
+			return problems[i] // An error such as a lost connection ends the plan.
 		}
 	}
 	return nil

@@ -50,6 +50,7 @@ func MissingNamespaces(ctx context.Context, s *session.Access, changes []*decide
 // the object itself count (422, but not 403 or 409): rights, policies and neighbours differ between namespaces.
 func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Change) error {
 	if !t.bringsNamespace(change.ID.Namespace) {
+		// The apply does not create the namespace, so the plan warns. The object is validated all the same.
 		change.Unchecked = namespaceMissing(change.ID.Namespace)
 	}
 
@@ -66,6 +67,7 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 		// A conflict only means that the name is taken in trialNamespace.
 		t.cache.Add(key)
 	case t.isRefusedByOldCRD(change, err):
+		// The run changes the CRD, so this invalid object only gets a warning, unlike those of the next case.
 		t.deferToNewCRD(change, err)
 	case reason == cluster.Invalid, reason == cluster.TooLarge:
 		return rejectionElsewhere(t.access, change, err)
@@ -78,6 +80,7 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 // awaitsOwnType reports whether only the component itself defines the kind of an object, so that the API server
 // cannot validate it yet.
 func (t dryRunner) awaitsOwnType(ctx context.Context, change *decide.Change) bool {
+	// Managed means that the component contains the CRD or APIService of the kind.
 	if !change.Managed {
 		return false
 	}

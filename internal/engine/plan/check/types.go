@@ -88,6 +88,7 @@ func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 		if written && !keepsType(change) {
 			peers.ChangingTypes.Store(crd.DefinedKind(change.Object), change.Object)
 		} else {
+			// An earlier plan of this process may have noted a change that is no longer due.
 			peers.ChangingTypes.Delete(crd.DefinedKind(change.Object))
 		}
 	}
@@ -98,6 +99,7 @@ func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 func requireOperator(
 	peers *session.Peers, c component.Component, change *decide.Change, notServed *cluster.NotServedError,
 ) error {
+	// Either a component of the run installs the CRD, or the user promises it in api_versions.
 	_, comes := peers.ChangingTypes.Load(change.ID.GroupKind())
 	promised := slices.ContainsFunc(c.APIVersions, func(version string) bool {
 		return strings.HasPrefix(version, blueprint.OperatorGroup+"/")
@@ -129,18 +131,19 @@ func MergeNotServed(problems []error) []error {
 	first := map[problemOfKind]*fault.ObjectError{}
 	return slices.DeleteFunc(problems, func(problem error) bool {
 		var notServed *cluster.NotServedError
-		var of *fault.ObjectError
-		if !errors.As(problem, &notServed) || !errors.As(problem, &of) {
+		var objectErr *fault.ObjectError
+		if !errors.As(problem, &notServed) || !errors.As(problem, &objectErr) {
 			return false
 		}
 
-		kind := problemOfKind{of.Title, notServed.GVK}
+		kind := problemOfKind{objectErr.Title, notServed.GVK}
+		// The first error about a kind stays, and names the objects of the later ones.
 		if first[kind] == nil {
-			first[kind] = of
+			first[kind] = objectErr
 			return false
 		}
 
-		first[kind].Others = append(first[kind].Others, of.ID.String())
+		first[kind].Others = append(first[kind].Others, objectErr.ID.String())
 		return true
 	})
 }

@@ -15,6 +15,7 @@ func uncheckedObjects(ctx context.Context, f *findings) []notice.Notice {
 	for _, change := range f.changeSet.Changes {
 		switch {
 		case change.Unchecked == "":
+			// The dry run has passed, or there was nothing to try.
 		case change.NeedsFirst != nil, f.getsFittingCRD(ctx, change):
 			// The run itself brings what the object needs.
 		case change.Forbidden != nil && !change.CreateOrAdopt && f.readOnly != nil:
@@ -34,6 +35,8 @@ func (f *findings) getsFittingCRD(ctx context.Context, change *decide.Change) bo
 	if !comes {
 		return false
 	}
+
+	// Unserved means that the cluster lacks the kind, and CRDChanges that the present CRD has refused the object.
 	own := slices.ContainsFunc(f.changeSet.Changes, func(other *decide.Change) bool { return other.Object == newCRD })
 	ownCRDChanges := change.CRDChanges && own
 	crdComesFirst := change.Unserved || ownCRDChanges

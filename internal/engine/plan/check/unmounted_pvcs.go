@@ -29,6 +29,7 @@ type formerWorkload struct {
 // unmountedPVCs names the PVCs that no workload mounts after the apply.
 // If an upgrade renames a StatefulSet, nothing is deleted, and yet the database starts empty.
 func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
+	// all are the mounts after the apply. lasting leaves out those of existing CronJobs.
 	var all, lasting loss.Mounts
 	for _, change := range f.changeSet.Changes {
 		// A name that is known only at apply could be that of any PVC.
@@ -50,6 +51,7 @@ func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 	for _, workload := range f.formerWorkloads() {
 		after := lasting
 		if workload.id.Kind == "CronJob" {
+			// For the PVCs of a CronJob itself, the mounts of CronJobs do count.
 			after = all
 		}
 
@@ -65,6 +67,7 @@ func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 				// The start of a stopped StatefulSet is too late for a warning, because its former name is
 				// forgotten by then.
 				isUsed := mount.Uses(pvc) || mount.HasNoPods
+				// A PVC that the apply deletes is in the warning about lost data instead.
 				return !isUsed || after.Cover(pvc) || deleted.Covers(loss.Data{ID: pvc})
 			})
 			for _, pvc := range lost {
@@ -86,7 +89,7 @@ func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 // that ignore_fields covers, or that a controller has added.
 func mountsAfter(s *session.Access, change *decide.Change) loss.Mounts {
 	if change.Hook != nil && change.IsTask() {
-		return nil
+		return nil // The Job or Pod of a hook ends with its run.
 	}
 
 	mounts := loss.MountsOf(change.ID, change.Object.Object)
@@ -96,7 +99,7 @@ func mountsAfter(s *session.Access, change *decide.Change) loss.Mounts {
 
 	live := loss.MountsOf(change.ID, change.Live.Object)
 	if change.Action == decide.Keep || change.KeepsContent() || change.IsOwnedByOthers() {
-		return live
+		return live // The apply does not write the whole manifest, so the live mounts stay.
 	}
 
 	staying := slices.DeleteFunc(live, func(mount loss.Mount) bool { return !send.KeepsMount(s, change, mount) })
@@ -117,9 +120,12 @@ func (f *findings) formerWorkloads() (all []formerWorkload) {
 	for _, change := range f.changeSet.Changes {
 		switch {
 		case change.Hook != nil && change.IsTask():
+			// The Job or Pod of a hook is no lasting user of a PVC.
 		case change.Recorded != nil && change.Recorded.Planned != "":
+			// The component has applied the object before.
 			add(change.ID, change.Live, change.Recorded.Planned)
 		case change.Live != nil:
+			// The object exists, but the record has no text of it, as in an adoption.
 			add(change.ID, change.Live, f.request.Preview.Planned.Objects[change.Key])
 		}
 	}
@@ -133,8 +139,8 @@ func (f *findings) formerWorkloads() (all []formerWorkload) {
 		item := removal.Item
 		moves := prior != nil && prior.Private.MovesTo[item.Key] != ""
 
-		// A move in two runs begins with an orphan that keeps running. A rename also adds objects, or its failed
-		// apply has.
+		// An orphan that keeps running is the first step of a move in two runs, and needs no warning. But it may be a
+		// rename if the apply adds objects, or if a failed apply has already scheduled this removal.
 		onlyOrphaned := removal.Orphan && !addsObjects && item.Phase != record.DeletionScheduled
 		// MayBeAbsent is true of a purged object, and of a finished Job that expires.
 		isLastingOwnObject := !item.OwnedByOthers && !item.Hook && !item.MayBeAbsent()

@@ -39,6 +39,7 @@ func (x objectChecker) ifReadable(
 		return notices, err
 	}
 
+	// The apply reads the object, and decides again. Until then, the plan goes by the record.
 	change.Action = presumedAction(change)
 	change.Unreadable = true
 	change.Live = nil
@@ -51,6 +52,7 @@ func presumedAction(change *decide.Change) decide.Action {
 	item := change.Recorded
 	switch {
 	case change.IsPatch():
+		// This comes first, because a patch is neither created nor awaited. Assume that its object exists.
 		return decide.On(decide.Situation{
 			Ownership: component.Unowned,
 			Policies:  change.Policies,
@@ -62,9 +64,11 @@ func presumedAction(change *decide.Change) decide.Action {
 		// The object has never been applied.
 		return decide.Create
 	case item.OwnedByOthers:
+		// The component only uses the object, as with the reconcile policy if-absent.
 		return decide.Await
 	}
 
+	// CreateOnceDigest marks an object that is never updated. Rerun means that a Helm hook writes it in this apply.
 	applied := item.Digest == change.Digest || item.Digest == record.CreateOnceDigest
 	if applied && !change.Drifted && !change.Rerun {
 		return decide.Keep
@@ -72,9 +76,10 @@ func presumedAction(change *decide.Change) decide.Action {
 	return decide.Update
 }
 
-// resolve is [observe.Resolve] for the objects of a component. It also returns the kinds whose
-// aggregated API server does not answer. Their objects get no type, and keep their recorded scope.
-func resolve(
+// resolveTypes returns the objects of a component with their API types, and those whose kinds the cluster lacks. It
+// also returns the kinds whose aggregated API server does not answer. Their objects get no type, and keep their
+// recorded scope.
+func resolveTypes(
 	ctx context.Context, s *session.Access, p preview.Preview,
 ) ([]*component.Want, map[object.ID]*cluster.NotServedError, observe.Unreadable, error) {
 	undiscovered := undiscoveredKinds(ctx, s, p.Desired.Rendered.Wants)
@@ -118,11 +123,11 @@ func undiscoveredKinds(ctx context.Context, s *session.Access, wants []*componen
 	return undiscovered
 }
 
-// readOther reads an object that the component only waits for. If that is not possible, unknown says
+// readExternal reads an object that the component only waits for. If that is not possible, unknown says
 // why, and the apply tries again.
-func readOther(
+func readExternal(
 	ctx context.Context, s *session.Access, served object.Type, id object.ID,
-) (live *unstructured.Unstructured, unknown string, err error) {
+) (live *unstructured.Unstructured, whyUnreadable string, err error) {
 	err = observe.Promptly(ctx, s, served.GVK, func(ctx context.Context) error {
 		live, err = s.Get(ctx, served, id)
 		return err

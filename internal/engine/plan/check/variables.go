@@ -24,6 +24,7 @@ func (x objectChecker) convertVariables(ctx context.Context) {
 				send.Convert(x.access, change, refusal.Error())
 			}
 		case x.unreadable[kind] == nil:
+			// The run leaves the kind as it is, so the cluster's schema counts.
 			send.ConvertBySchema(ctx, x.access, change)
 		}
 	}

@@ -25,6 +25,7 @@ func (x objectChecker) checkDenied(ctx context.Context, change *decide.Change, p
 	case x.owners.replaced || x.owners.options.Replaces != nil:
 		return nil, problem // A replacement would delete the component before it knows the answer.
 	case first == nil:
+		// No write is ordered before the object, so the denial stands.
 		advise(problem, orderAdvice(change, x.changes, x.access.Options.AnnotationPrefix))
 		return nil, problem
 	}
@@ -63,6 +64,7 @@ func isWritten(change *decide.Change) bool {
 func hasUsersWave(change *decide.Change) bool {
 	switch {
 	case change.Hook != nil:
+		// A hook joins a wave by apply-order or by depends-on. Only the former chooses the wave.
 		return change.Hook.InWave && len(change.Policies.DependsOn) == 0
 	case change.Origin.Folder == object.ChartTemplates:
 		// A hook with its own reconcile policy is applied like any object, but keeps the wave of its event.

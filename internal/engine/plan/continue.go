@@ -38,6 +38,7 @@ func (pl Planner) Continue(
 		}
 	}
 
+	// The awaited objects are those of others, with the reconcile policy never.
 	awaited, readErr := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, false)
 	options := Options{Apply: true, Approved: approved, ApprovedLosses: p.approvedLosses}
 	result, err := pl.Run(ctx, check.Request{
@@ -48,6 +49,7 @@ func (pl Planner) Continue(
 		Done:     done,
 	})
 
+	// Only the live objects tell whether a new object is created or adopted.
 	v.Planned = v.Planned.WithAdoptions(result.Changes, approved)
 	continued := &Plan{
 		Preview:        v,

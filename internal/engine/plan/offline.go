@@ -25,8 +25,8 @@ func (pl Planner) Offline(
 		Inputs:    in,
 	})
 	if err != nil {
-		// A chart may fail for lack of a kind or an object that the cluster will have. That becomes a missing
-		// input.
+		// A chart may fail for lack of a kind or an object that the cluster will have. ExplainFailure turns that
+		// into a missing input, of which the plan only warns.
 		return &Plan{Preview: v}, pl.Trials().ExplainFailure(ctx, v, trialOptions(options), false, err)
 	}
 
@@ -34,7 +34,7 @@ func (pl Planner) Offline(
 	v.Planned = v.Planned.WithoutCluster()
 	p := uncheckedPlan(v)
 	if prior == nil && !p.Suspended {
-		// Of the checks of a create, the one for Flux and Argo CD can go by the manifests alone.
+		// This is a create. One of its checks needs only the manifests: that for annotations of Flux and Argo CD.
 		notices := notice.GitOpsWithoutCluster(pl.Access.Options.AnnotationPrefix, v.Desired.Rendered.Wants)
 		p.Checked.Warnings = notice.Warnings(comp.String(), notices)
 	}

@@ -11,9 +11,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// compareEmpty returns an error if the shortcut has predicted an empty plan, and the complete plan disagrees.
+// verifyShortcut returns an error if the shortcut has predicted an empty plan, and the complete plan disagrees.
 // failure is the error of the complete plan. If it is set, rendered may be nil.
-func (pl Planner) compareEmpty(predicted *shortcut.Empty, rendered *Plan, failure error) error {
+func (pl Planner) verifyShortcut(predicted *shortcut.Empty, rendered *Plan, failure error) error {
 	switch {
 	case failure != nil || !rendered.NothingToDo:
 		return wrongShortcut(predicted.Preview.Component, "is empty")
@@ -23,13 +23,15 @@ func (pl Planner) compareEmpty(predicted *shortcut.Empty, rendered *Plan, failur
 	return nil
 }
 
+// wrongShortcut returns the error for a prediction of the shortcut that the complete plan has disproved.
 func wrongShortcut(c component.Component, prediction string) error {
 	return fault.ComponentErrorf("A shortcut has changed the plan",
 		"Without a complete rendering, the plan of component %s %s. The complete rendering disagrees. Please report this bug.",
 		c, prediction)
 }
 
-// Shortcut returns what makes and compares fingerprints.
+// Shortcut returns the finder of empty plans. It makes a fingerprint of the inputs of an empty plan. While that
+// matches, later plans need not render the objects.
 func (pl Planner) Shortcut() shortcut.Finder {
 	return shortcut.Finder{Previewer: pl.Previewer, Checker: pl.Checker}
 }

@@ -1,6 +1,7 @@
 package safeguard
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -45,10 +46,12 @@ func (g Safeguard) checkOrphansInRecreated(
 	removals := slices.DeleteFunc(slices.Clone(leaving), func(removal *record.Removal) bool { return !removal.Orphan })
 	for _, change := range changes {
 		switch {
+		case isRecreated(change):
+			// The recorded item of a CRD has its kind. Without that, each orphan of its API group counts.
+			item := cmp.Or(change.Recorded, &record.Item{ID: change.ID})
+			removals = append(removals, &record.Removal{Item: *item})
 		case change.Recorded == nil:
 			// The object is new to the component, so no policy keeps it yet.
-		case isRecreated(change):
-			removals = append(removals, &record.Removal{Item: *change.Recorded})
 		case record.RemovalOnPrune(*change.Recorded).Orphan:
 			removals = append(removals, record.RemovalOnPrune(*change.Recorded))
 		}

@@ -26,7 +26,7 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 	}
 	if found.Record != nil {
 		// The refresh that follows reads the record. The import only fails if another run is changing the component.
-		return record.Private{}, record.NewLease(e.access, id).HeldNow(ctx)
+		return record.Private{}, record.NewLease(e.access, id).FailIfHeld(ctx)
 	}
 
 	// The record is lost, or has never existed. partial means that permissions have limited the search for objects.

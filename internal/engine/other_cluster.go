@@ -54,9 +54,9 @@ func (e *Engine) inThisCluster(
 	return &record.Prior{State: current.State, Private: current.Private}, current.Warnings, nil
 }
 
-// MovesFrom reports whether allow_cluster_change is set, and the provider may now point to another cluster than the
+// MayChangeCluster reports whether allow_cluster_change is set, and the provider may now point to another cluster than the
 // one with clusterID. That is the ID in the state, which can be empty.
-func (e *Engine) MovesFrom(ctx context.Context, clusterID string) bool {
+func (e *Engine) MayChangeCluster(ctx context.Context, clusterID string) bool {
 	if !e.access.Options.AllowClusterChange || clusterID == "" {
 		return false
 	}
@@ -72,7 +72,7 @@ func (e *Engine) MovesFrom(ctx context.Context, clusterID string) bool {
 // possibleMove warns that a component with PVCs may move to a new cluster, which lacks their data. It is for a plan
 // without a connection: if the run replaces the cluster, the refresh that would warn comes only after the approval.
 func (e *Engine) possibleMove(ctx context.Context, id component.Identity, prior *record.Prior) []fault.Warning {
-	if prior == nil || !e.MovesFrom(ctx, prior.Private.ClusterID) || !refresh.HasPVCs(prior.Items()) {
+	if prior == nil || !e.MayChangeCluster(ctx, prior.Private.ClusterID) || !refresh.HasPVCs(prior.Items()) {
 		return nil
 	}
 

@@ -34,9 +34,9 @@ type Change struct {
 	// Unmasked holds the workloads whose replicas or strategies are masked, with the real values. Only
 	// [Change.Downtime] may read them.
 	Unmasked map[string]Workload
-	// Planned is the attribute "what_changes" of a saved plan. Only component-report sets it. Its lines about downtime
+	// SavedOverview is the attribute "what_changes" of a saved plan. Only component-report sets it. Its lines about downtime
 	// are quoted, because a saved plan lacks WithoutPods, Unmasked and the objects with generated values.
-	Planned string
+	SavedOverview string
 	// Hooks are the hooks that run, in their order.
 	Hooks []Hook
 	// Schemas says how the schemas of CRDs change, by key and API version. The objects only have their digests.

@@ -18,9 +18,9 @@ var downtimeLine = regexp.MustCompile(`(?m)^` + downtimeTitle + `(.+?)(?: and (\
 
 // downtimeLines returns one line for sure downtime, and one for possible downtime.
 func (c Change) downtimeLines() (lines []string) {
-	if c.Planned != "" {
+	if c.SavedOverview != "" {
 		// component-report quotes the provider's overview, because a saved plan lacks facts such as masked replicas.
-		return downtimeLine.FindAllString(wrappedLine.ReplaceAllString(c.Planned, ""), -1)
+		return downtimeLine.FindAllString(wrappedLine.ReplaceAllString(c.SavedOverview, ""), -1)
 	}
 
 	add := func(title string, keys []string) {

@@ -161,8 +161,8 @@ func WholeSet(key, path string) string {
 	return path
 }
 
-// Replace reports whether [Permissions.Lines] says all about a changed field, so that the field needs no diff.
-func (p Permissions) Replace(path string) bool {
+// Covers reports whether [Permissions.Lines] says all about a changed field, so that the field needs no diff.
+func (p Permissions) Covers(path string) bool {
 	return p.coversFields && grantingField.MatchString(path)
 }
 
@@ -197,7 +197,7 @@ const SamePermissions = "the same, only written differently"
 // Without returns the changes of the object that [Permissions.Lines] does not replace. same means that it has
 // replaced some, although the permissions stay the same.
 func (p Permissions) Without(changes []diff.Change) (others []diff.Change, same bool) {
-	others = slices.DeleteFunc(slices.Clone(changes), func(c diff.Change) bool { return p.Replace(c.Path.String()) })
+	others = slices.DeleteFunc(slices.Clone(changes), func(c diff.Change) bool { return p.Covers(c.Path.String()) })
 	return others, len(others) < len(changes) && !p.differ
 }
 

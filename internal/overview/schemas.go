@@ -53,8 +53,8 @@ func (s Schema) Brief() []string {
 
 var versionField = regexp.MustCompile(`^\.spec\.versions\[[^\]]+\]$`)
 
-// IsVersionOfType reports whether a field of an object is a whole version of a CRD.
-func IsVersionOfType(key, path string) bool { return isCRD(key) && versionField.MatchString(path) }
+// IsCRDVersion reports whether a field of an object is a whole version of a CRD.
+func IsCRDVersion(key, path string) bool { return isCRD(key) && versionField.MatchString(path) }
 
 var schemaField = regexp.MustCompile(`^\.spec\.versions\[([^\]]+)\]\.schema$`)
 

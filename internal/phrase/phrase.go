@@ -22,8 +22,8 @@ func Plural(n int, one, many string) string {
 	return many
 }
 
-// Shortened sorts the texts in place, and returns them as [Listed] does.
-func Shortened(texts []string) string {
+// SortedList sorts the texts in place, and returns them as [Listed] does.
+func SortedList(texts []string) string {
 	slices.Sort(texts)
 	return Listed(texts)
 }

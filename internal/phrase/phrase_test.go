@@ -16,7 +16,7 @@ func TestPhrases(t *testing.T) {
 		{strings.Join(FirstLines(names, 1), "|"), "c|and 2 more"},
 		{strings.Join(Titled("Images:", names[:2]), "|"), "Images:|  c|  a"},
 		{strings.Join(Titled("Images:", nil), "|"), ""},
-		{Shortened(names), "a, b, c"},
+		{SortedList(names), "a, b, c"},
 		{Visible("a\x1b[2J\tb\u202e"), "a\\u001b[2J\tb\\u202e"},
 		{ShortDuration(time.Hour), "1h"},
 		{ShortDuration(90 * time.Second), "1m30s"},

@@ -133,7 +133,7 @@ func (r *blueprintResource) planContent(
 		// Components that name no digest get the new files only at their next apply.
 		addWarnings(diags, e.BlueprintChanged(ctx, plan.identity(), digest))
 	}
-	if prior != nil && e.MovesFrom(ctx, prior.ClusterID) {
+	if prior != nil && e.MayChangeCluster(ctx, prior.ClusterID) {
 		// With allow_cluster_change, the provider points to another cluster, or may do so. Without a changed
 		// attribute, Terraform would skip the apply that stores the blueprint there.
 		plan.Version = types.StringUnknown()
@@ -157,7 +157,7 @@ func (r *blueprintResource) readPrior(
 	// The plan of another resource may have found this blueprint, and assumed that it replaces this
 	// instance. A plan for this instance proves that wrong: both resources want the same blueprint.
 	isDeletion := req.Plan.Raw.IsNull()
-	wantedByOther := r.data.replacements.Planned(blueprintInstance(state, stored), isDeletion)
+	wantedByOther := r.data.replacements.NotePlan(blueprintInstance(state, stored), isDeletion)
 	if wantedByOther {
 		diags.AddError("The blueprint already exists", managedTwice("blueprint "+state.ID.ValueString()))
 	}

@@ -153,7 +153,7 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	state.setContent(found.Files, found.Digest)
 	writePrivate(ctx, resp.Private, privateKey, found.Private, &resp.Diagnostics)
 	// If no plan for this instance follows, it is tainted. Terraform does not say so otherwise.
-	r.data.replacements.Refreshed(blueprintInstance(state, found.Private))
+	r.data.replacements.NoteRefresh(blueprintInstance(state, found.Private))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	if imported {
 		restoreInputs(ctx, blueprintSchema(), &resp.State, found.Inputs, &resp.Diagnostics)

@@ -34,10 +34,10 @@ type applyRequest struct {
 func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *diag.Diagnostics) *componentModel {
 	if req.state == nil {
 		// From now on, a deletion that Terraform plans may be that of a deposed instance, which nobody approves.
-		r.data.replacements.Creating()
+		r.data.replacements.NoteCreateRequested()
 	}
 	// From now on, component_secret no longer expects an apply to create a missing value.
-	r.data.replacements.Applies(req.planned.identity().String())
+	r.data.replacements.NoteApplyStarted(req.planned.identity().String())
 
 	prior, timeout := r.priorAndTimeout(ctx, req, diags)
 	e := r.engineFor(ctx, *req.planned, diags)
@@ -145,7 +145,7 @@ func refuseOtherSource(c component.Component, approved component.Artifact, now *
 	if now.NothingToDo || !sourceCanMove || !sourceWasPlanned {
 		return nil
 	}
-	return engine.RefuseMoved(c, approved, now.Preview.Planned.Artifact)
+	return engine.RefuseChangedSource(c, approved, now.Preview.Planned.Artifact)
 }
 
 // priorAndTimeout returns what is known about the component before an apply, and the limit from the block

@@ -69,7 +69,7 @@ func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, d
 	// The plan of another resource may have found this component, and assumed that it replaces this
 	// instance. A plan for this instance proves that wrong: both resources want the same component.
 	stored := readComponentPrivate(ctx, req.private, diags)
-	wantedByOther := r.data.replacements.Planned(instanceOf(stored), false)
+	wantedByOther := r.data.replacements.NotePlan(instanceOf(stored), false)
 	if wantedByOther {
 		diags.AddError("The component already exists", managedTwice("component "+req.state.ID.ValueString()))
 		return planResponse{}
@@ -87,7 +87,7 @@ func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, d
 	e := r.engineFor(ctx, model, diags)
 	if !diags.HasError() {
 		unknownInputs = append(unknownInputs, model.unknownSettings(ctx)...)
-		warnings, err := e.Unapplied(ctx, comp, req.state.prior(stored), unknownInputs)
+		warnings, err := e.WarnOfUnappliedInputs(ctx, comp, req.state.prior(stored), unknownInputs)
 		addWarnings(diags, warnings)
 		// on_unreachable can allow a plan without an answer from the cluster.
 		if !r.data.skipsUnreachable(err) {
@@ -104,7 +104,7 @@ func (r *componentResource) updateByPolicy(
 ) *componentModel {
 	if r.isInstalledOnce(ctx, req.state, req.planned, req.private, diags) {
 		// From now on, component_secret no longer expects an apply to create a missing value.
-		r.data.replacements.Applies(req.planned.identity().String())
+		r.data.replacements.NoteApplyStarted(req.planned.identity().String())
 		return req.planned
 	}
 

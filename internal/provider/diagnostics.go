@@ -15,7 +15,7 @@ import (
 
 // addError reports an error of the engine, with a diagnostic for each problem that has its own remedy.
 func addError(diags *diag.Diagnostics, err error) {
-	for _, problem := range session.Reported(err) {
+	for _, problem := range session.ProblemsToReport(err) {
 		addProblem(diags, problem)
 	}
 }

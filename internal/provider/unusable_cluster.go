@@ -29,7 +29,7 @@ func (c *providerData) engineForCreate(
 	if err == nil && c.isClusterKnown(clusterName) {
 		// Terraform repeats this plan in another process. A hint, which is a file in the user's cache, tells that
 		// process that the cluster was usable.
-		c.hints.Reach(c.clusterKey(clusterName) + what)
+		c.hints.NoteClusterUsable(c.clusterKey(clusterName) + what)
 	}
 	// A plan that Terraform repeats keeps its error. It must not have fewer known values than the approved one, and
 	// its apply would fail anyway.
@@ -61,7 +61,7 @@ func (c *providerData) engineForCreate(
 
 // hasPlannedCreate reports whether a hint shows that this run has planned a create with its cluster before.
 func (c *providerData) hasPlannedCreate(clusterName, what string) bool {
-	return c.hints.WasReached(c.clusterKey(clusterName) + what)
+	return c.hints.WasClusterUsable(c.clusterKey(clusterName) + what)
 }
 
 // clusterKey returns a text that identifies a cluster in hints. Its name is not enough, because other provider

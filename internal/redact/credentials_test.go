@@ -45,7 +45,7 @@ func TestOnlyAWholeVariableIsNoSecret(t *testing.T) {
 	} {
 		values, declared := map[string]any{"password": value}, New()
 		declared.AddInputs(values)
-		inValues, inSecret := Credentials(values), InSecret(map[string][]byte{"password": []byte(value)}, nil)
+		inValues, inSecret := Credentials(values), GuessInSecretData(map[string][]byte{"password": []byte(value)}, nil)
 		if (len(inValues) > 0) != secret || (len(inSecret) > 0) != secret || !declared.Finds(value) {
 			t.Errorf("%s: found %q in values and %q in a Secret; declared, it is %s", value, inValues, inSecret, declared.Redact(value))
 		}

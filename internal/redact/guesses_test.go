@@ -4,7 +4,7 @@ import "testing"
 
 func TestOnlyAGuessCanBeDismissed(t *testing.T) {
 	const text = "runner-Token-42"
-	guess, dismiss := func(r *Redactor) { r.AddGuesses(text) }, func(r *Redactor) { r.Dismiss(text) }
+	guess, dismiss := func(r *Redactor) { r.AddGuesses(text) }, func(r *Redactor) { r.DismissGuesses(text) }
 	know := func(r *Redactor) { r.AddChoices(text) }
 	type steps = []func(*Redactor)
 	for name, test := range map[string]struct {
@@ -36,7 +36,7 @@ func TestATokenInThePlaceOfANameStaysMasked(t *testing.T) {
 	} {
 		r := New()
 		r.AddGuesses(text)
-		r.Dismiss(text)
+		r.DismissGuesses(text)
 		if r.Finds(text) != masked {
 			t.Errorf("%q: want masked = %v", text, masked)
 		}

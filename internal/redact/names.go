@@ -68,9 +68,9 @@ func (r *Redactor) AllowedWords() []string {
 	})
 }
 
-// WithoutWordsOf is like [Redactor.AllowWordsOf], but exempts the words in a copy. It is for a rendering that is only
+// CopyAllowingWordsOf is like [Redactor.AllowWordsOf], but exempts the words in a copy. It is for a rendering that is only
 // tried out, whose objects the plan may never print. The redactor may be nil.
-func (r *Redactor) WithoutWordsOf(ids []string) *Redactor {
+func (r *Redactor) CopyAllowingWordsOf(ids []string) *Redactor {
 	if r == nil {
 		return nil
 	}

@@ -31,7 +31,7 @@ func TestAWordThatThePlanPrintsIsNoSecret(t *testing.T) {
 			}
 			r := New()
 			r.AddInputs(values)
-			if got := r.WithoutWordsOf(c.ids).Redact(message); got != c.want {
+			if got := r.CopyAllowingWordsOf(c.ids).Redact(message); got != c.want {
 				t.Errorf("the copy gives %q, want %q", got, c.want)
 			}
 			if got := r.Redact(message); got != hidden {

@@ -55,9 +55,9 @@ func (r *Redactor) AddGuesses(value any) { r.add(value, asGuess) }
 // wordsOfName matches names such as "oauth2-proxy", "k8s.login" or "clientSecret", but hardly a random text.
 var wordsOfName = regexp.MustCompile(`^(([a-z]*([A-Z][a-z]{2,})*|[A-Z]*)(\d{1,4}[a-z]*)?([-_.]|$))+$`)
 
-// Dismiss takes back earlier and later guesses of some names. A text stays redacted if it is sensitive for
+// DismissGuesses takes back earlier and later guesses of some names. A text stays redacted if it is sensitive for
 // another reason, or does not look like a name. Users do paste a token where a chart expects the name of its Secret.
-func (r *Redactor) Dismiss(texts ...string) {
+func (r *Redactor) DismissGuesses(texts ...string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.dismissed == nil {
@@ -76,7 +76,7 @@ const (
 	asSecret certainty = iota
 	// asChoice is for a value that may be an ordinary word, such as "postgres".
 	asChoice
-	// asGuess is like asChoice, but [Redactor.Dismiss] can take it back.
+	// asGuess is like asChoice, but [Redactor.DismissGuesses] can take it back.
 	asGuess
 )
 

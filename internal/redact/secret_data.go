@@ -12,12 +12,12 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// InSecret returns the texts in the data of a Secret that look like a password, a token or a key. names
+// GuessInSecretData returns the texts in the data of a Secret that look like a password, a token or a key. names
 // are the IDs of the objects beside the Secret. This is a guess, so it must only affect what is printed.
 //
 // A value counts if its key suggests a secret. Any other value counts unless it is an ordinary word, a
 // name, or the host of a Service. Of a document, only the values count that have such a key or look random.
-func InSecret(data map[string][]byte, names []string) []string {
+func GuessInSecretData(data map[string][]byte, names []string) []string {
 	g := secretFinder{objectIDs: strings.Join(names, "\n")}
 	for key, value := range data {
 		g.scanEntry(key, string(value))
@@ -26,9 +26,9 @@ func InSecret(data map[string][]byte, names []string) []string {
 	return slices.Compact(g.found)
 }
 
-// Candidates returns a text, and the parts of it that can be the value of a Secret: its words, the passwords of its
+// PossibleSecretValues returns a text, and the parts of it that can be the value of a Secret: its words, the passwords of its
 // URLs, and what follows a key. A plan that only has the hashes of former secrets compares them with these.
-func Candidates(text string) []string {
+func PossibleSecretValues(text string) []string {
 	all := slices.Concat(
 		[]string{text},
 		unquoted.FindAllString(text, -1),

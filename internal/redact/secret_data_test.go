@@ -10,7 +10,7 @@ var objectsBeside = []string{"Service/shop/db-0815x", "Deployment.apps/shop/web-
 
 func searchFor(key, value string) *Redactor {
 	r := New()
-	r.AddChoices(InSecret(map[string][]byte{key: []byte(value)}, objectsBeside))
+	r.AddChoices(GuessInSecretData(map[string][]byte{key: []byte(value)}, objectsBeside))
 	return r
 }
 

@@ -21,10 +21,10 @@ const actionLeave = "leave in the cluster"
 // as sensitive. So the report builds the lines again if it has something to hide, or if the plan lacks them.
 // Quoting is better, because only the provider knows the content of objects with generated values.
 func overviewOf(c overview.Change, secrets []any) []string {
-	if c.Planned == "" || hidesAnything(c) || hasSecretPart(c.Planned, secrets) {
-		return overview.Of(c, overview.ReadOrder(c.Planned))
+	if c.SavedOverview == "" || hidesAnything(c) || hasSecretPart(c.SavedOverview, secrets) {
+		return overview.Of(c, overview.ReadOrder(c.SavedOverview))
 	}
-	return textLines(c.Planned)
+	return textLines(c.SavedOverview)
 }
 
 // hidesAnything reports whether the objects of a change have a value that must not be printed.
@@ -107,7 +107,7 @@ func (r resourceChange) overviewChange(before, after attributes, privacy diff.Pr
 	}
 	c.ReadDetails(after.Details)
 	if !r.isSensitive("what_changes") {
-		c.Planned = after.WhatChanges
+		c.SavedOverview = after.WhatChanges
 	}
 	return c
 }

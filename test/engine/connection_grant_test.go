@@ -57,7 +57,7 @@ func TestOneGrantLastsForTheLifeOfAComponent(t *testing.T) {
 	s := newRig(t).chartStory("c", manifests).withoutPermissions()
 	s.wantOmits(s.planWarnings(), "kubectl")
 	_, err := s.apply()
-	problems := session.Reported(err)
+	problems := session.ProblemsToReport(err)
 	s.compare(1, len(problems))
 	said := session.GrantAdvice(err) + "\n"
 	s.wantOmits(said, "clusterrole")

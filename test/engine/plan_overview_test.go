@@ -257,7 +257,7 @@ func TestDetailsAreUnknownIfAnUnknownSettingDecidesWhatStays(t *testing.T) {
 	s.component.Defaults.Delete = component.DeleteOrphan
 	text, _ := s.mustPlan().Preview.Details(false)
 	r.compare(r.place("ConfigMap/NAMESPACE/other: leaves the component, but stays in the cluster\n"), text)
-	planned, err := s.engine.Plan(r.Context(), s.component, s.prior, plan.Options{Unchecked: true})
+	planned, err := s.engine.Plan(r.Context(), s.component, s.prior, plan.Options{UnknownSettings: true})
 	if err != nil {
 		t.Fatal(err)
 	}

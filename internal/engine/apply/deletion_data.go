@@ -90,7 +90,7 @@ func (d *deletion) passwordSecretsToKeep(live observe.LiveObjects) []object.ID {
 		return nil
 	case d.hasRecord:
 		// The record has the generated values, by which the Secrets that contain them can be found.
-		return generated.Secrets(d.ledger.Record().Generated, live)
+		return generated.SecretsWithValues(d.ledger.Record().Generated, live)
 	}
 
 	// Only the lost record knew which values were generated, so all Secrets stay.

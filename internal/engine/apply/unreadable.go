@@ -31,7 +31,7 @@ func (r *rollout) readAndDecide(ctx context.Context, changes []*decide.Change) e
 		return r.writer.Read(ctx, change)
 	})
 	if ctx.Err() != nil {
-		return fault.InterruptedAt(ctx, failures...)
+		return fault.InterruptedWithProblems(ctx, failures...)
 	}
 	return errors.Join(failures...)
 }

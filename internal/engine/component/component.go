@@ -215,9 +215,9 @@ func (c Component) DependencyNames() []string {
 	return names
 }
 
-// GoodStatus returns the status of the component after a successful apply. A stopped component is Stopped, whatever
+// SuccessStatus returns the status of the component after a successful apply. A stopped component is Stopped, whatever
 // it waits for.
-func (c Component) GoodStatus() string {
+func (c Component) SuccessStatus() string {
 	switch {
 	case c.Stopped:
 		return StatusStopped
@@ -227,8 +227,8 @@ func (c Component) GoodStatus() string {
 	return StatusReady
 }
 
-// IsGood reports whether a status is that of a component after a successful apply.
-func IsGood(status string) bool {
+// IsSuccessStatus reports whether a status is that of a component after a successful apply.
+func IsSuccessStatus(status string) bool {
 	return status == StatusReady || status == StatusApplied || status == StatusStopped
 }
 

@@ -2,9 +2,9 @@ package component
 
 import "strings"
 
-// PolicyOn returns the delete policy that the annotations of any live object ask for; empty for none. A valid
+// DeletePolicyOf returns the delete policy that the annotations of any live object ask for; empty for none. A valid
 // delete-policy annotation takes precedence over Helm's resource-policy.
-func PolicyOn(annotations map[string]string, prefix string) DeletePolicy {
+func DeletePolicyOf(annotations map[string]string, prefix string) DeletePolicy {
 	var ofHelm DeletePolicy
 	if strings.EqualFold(strings.TrimSpace(annotations["helm.sh/resource-policy"]), "keep") {
 		ofHelm = DeleteOrphan
@@ -14,9 +14,9 @@ func PolicyOn(annotations map[string]string, prefix string) DeletePolicy {
 	return DeletePolicy(r.policy("delete-policy", objectDeletePolicies, string(ofHelm)))
 }
 
-// Keeps reports whether a policy leaves an object in the cluster instead of deleting it. wholeComponent is true for a
+// Orphans reports whether a policy leaves an object in the cluster instead of deleting it. wholeComponent is true for a
 // destroy, and false for an apply that prunes the object.
-func (p DeletePolicy) Keeps(wholeComponent bool) bool {
+func (p DeletePolicy) Orphans(wholeComponent bool) bool {
 	if wholeComponent {
 		return p == DeleteOrphan || p == DeleteOrphanOnDelete
 	}

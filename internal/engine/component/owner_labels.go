@@ -109,12 +109,12 @@ func (m OwnerLabels) RetentionBefore(live metav1.Object) string {
 	return live.GetAnnotations()[m.retentionKey()]
 }
 
-// OfStop returns the keys of the annotations that a stop adds.
-func (m OwnerLabels) OfStop() []string { return []string{m.stoppedKey(), m.retentionKey()} }
+// StopAnnotationKeys returns the keys of the annotations that a stop adds.
+func (m OwnerLabels) StopAnnotationKeys() []string { return []string{m.stoppedKey(), m.retentionKey()} }
 
 // CopyStop gives an object the annotations that a stop has added to another one. Those that it already has stay.
 func (m OwnerLabels) CopyStop(from, to *unstructured.Unstructured) {
-	for _, key := range m.OfStop() {
+	for _, key := range m.StopAnnotationKeys() {
 		if value, has := from.GetAnnotations()[key]; has {
 			annotations := map[string]string{key: value}
 			maps.Copy(annotations, to.GetAnnotations())

@@ -27,13 +27,13 @@ type Hidden struct {
 func (c Component) Privacy(key string) diff.Privacy {
 	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(c.Spellings(key)...), NoValues: c.Hidden.AllValues}
 	if c.Hidden.Texts != nil || c.Hidden.HelmValues != nil || c.Hidden.Own != nil || c.Hidden.Variables != nil {
-		privacy.IsSecret = func(text string) bool { return c.Hidden.Finds(text) || c.Hidden.FindsVariable(text) }
+		privacy.IsSecret = func(text string) bool { return c.Hidden.FindsSecret(text) || c.Hidden.FindsVariable(text) }
 	}
 	return privacy
 }
 
-// Finds reports whether a text contains a secret.
-func (h Hidden) Finds(text string) bool {
+// FindsSecret reports whether a text contains a secret.
+func (h Hidden) FindsSecret(text string) bool {
 	return (h.Texts != nil && h.Texts.Finds(text)) ||
 		(h.HelmValues != nil && h.HelmValues.Finds(text)) ||
 		h.Own.Finds(text)
@@ -53,7 +53,7 @@ func (c Component) PrivacyByLine(key string) diff.Privacy {
 
 // hidesWhole reports whether a text has a secret for which it is not enough to hide single lines.
 func (h Hidden) hidesWhole(text string) bool {
-	if !h.Finds(text) {
+	if !h.FindsSecret(text) {
 		return false
 	}
 

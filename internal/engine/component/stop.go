@@ -135,10 +135,10 @@ func excludeField(content map[string]any, patterns []string, pointer string) []s
 // covers reports whether the JSON pointer outer is the same as inner, or leads to one of its parents.
 func covers(outer, inner string) bool { return strings.HasPrefix(inner+"/", outer+"/") }
 
-// Resumes returns the value that the [Switch] of an object, such as its replicas, gets when its component starts
+// SwitchAfterStart returns the value that the [Switch] of an object, such as its replicas, gets when its component starts
 // again. It is nil for the API server's default. before is the value from before the stop, as text; empty if there
 // was none. If setByManifest is true, there is nothing to restore, because the apply writes the manifest's value.
-func (w *Want) Resumes(before string) (field Switch, value any, setByManifest bool) {
+func (w *Want) SwitchAfterStart(before string) (field Switch, value any, setByManifest bool) {
 	field, _ = w.Switch()
 	ignored := slices.ContainsFunc(jsonvalue.ExpandAll(w.Object.Object, w.Ignored), func(pointer string) bool {
 		return covers(pointer, field.Pointer)

@@ -64,9 +64,9 @@ const (
 	explainAfterCancel  = 2 * time.Second
 )
 
-// Explained returns the error of [Interrupted], followed by what the operation was waiting for. explain
+// InterruptedWithDetails returns the error of [Interrupted], followed by what the operation was waiting for. explain
 // gets a little time to find that out, unless another run has taken over the component.
-func Explained(ctx context.Context, explain func(context.Context) error) error {
+func InterruptedWithDetails(ctx context.Context, explain func(context.Context) error) error {
 	if errors.Is(context.Cause(ctx), ErrLostLease) {
 		return Interrupted(ctx)
 	}
@@ -80,10 +80,10 @@ func Explained(ctx context.Context, explain func(context.Context) error) error {
 	return errors.Join(Interrupted(ctx), explain(brief))
 }
 
-// InterruptedAt is like [Explained] for an operation that already knows its problems. It leaves out
+// InterruptedWithProblems is like [InterruptedWithDetails] for an operation that already knows its problems. It leaves out
 // those that only say that the context has ended.
-func InterruptedAt(ctx context.Context, problems ...error) error {
-	return Explained(ctx, func(context.Context) error {
+func InterruptedWithProblems(ctx context.Context, problems ...error) error {
+	return InterruptedWithDetails(ctx, func(context.Context) error {
 		isInterruption := func(err error) bool { return isCausedByContext(ctx, err) }
 		return errors.Join(slices.DeleteFunc(slices.Clone(problems), isInterruption)...)
 	})

@@ -17,7 +17,7 @@ func (pl Planner) verifyShortcut(predicted *shortcut.Empty, rendered *Plan, fail
 	switch {
 	case failure != nil || !rendered.NothingToDo:
 		return wrongShortcut(predicted.Preview.Component, "is empty")
-	case !pl.Shortcut().HasWarnings(predicted, rendered.Checked.Warnings):
+	case !pl.Shortcut().HasSameWarnings(predicted, rendered.Checked.Warnings):
 		return wrongShortcut(predicted.Preview.Component, "has certain warnings")
 	}
 	return nil

@@ -62,7 +62,7 @@ func (r *Remover) pauseFor(ctx context.Context, objects lingering, pause time.Du
 	defer stop()
 	select {
 	case <-limited.Done():
-		return fault.InterruptedAt(limited, objects.Overdue(r.waited()))
+		return fault.InterruptedWithProblems(limited, objects.Overdue(r.waited()))
 	case <-time.After(pause):
 		return nil
 	}

@@ -88,7 +88,7 @@ func detachPVCs(
 
 	// These are the PVCs that the deletion would destroy, by whenDeleted: Delete or by an owner reference.
 	dataOwner, err := s.Cluster.DataOwner(ctx, live)
-	pvcs := loss.Of(dataOwner, nil)
+	pvcs := loss.DestroyedData(dataOwner, nil)
 	if err != nil || len(pvcs) == 0 {
 		return nil, err
 	}

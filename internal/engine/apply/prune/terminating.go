@@ -28,7 +28,7 @@ func (r *Remover) terminatingError(ctx context.Context, waiting map[object.ID]*t
 		last := waiting[id].last
 		problem := diagnosis.StillTerminating(ctx, r.Access, id, last)
 		problem.Title += " after " + phrase.ShortDuration(r.waited())
-		if r.Occasion == InReplacement && diagnosis.EndsItsPods(id, last) {
+		if r.Occasion == InReplacement && diagnosis.AwaitsItsPods(id, last) {
 			problem.Advice = replacementAdvice + problem.Advice
 		}
 		problems = append(problems, problem)

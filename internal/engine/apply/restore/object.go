@@ -64,7 +64,7 @@ func Object(
 			// The write was not sent, because it would destroy data whose loss no plan has announced. For example, the
 			// former StatefulSet has fewer replicas and whenScaled: Delete. So the object gets the policy Retain. The
 			// same goes for a released PersistentVolume.
-			loss.Keep(served.GVK.GroupKind(), changes.content)
+			loss.SetRetain(served.GVK.GroupKind(), changes.content)
 			result.Retains = true
 			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operationsFor(live, changes.content))
 		}

@@ -50,8 +50,8 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	rec.ProviderVersion = failed.ProviderVersion
 	rec.HasBackup = true
 	rec.Namespaces = failed.Namespaces
-	rec.Generated = generated.Restored(rec.Generated, failed.Generated)
-	rec.HelmGeneratedFields = generated.RestoredFields(rec.HelmGeneratedFields, failed.HelmGeneratedFields)
+	rec.Generated = generated.ValuesAfterRollback(rec.Generated, failed.Generated)
+	rec.HelmGeneratedFields = generated.FieldsAfterRollback(rec.HelmGeneratedFields, failed.HelmGeneratedFields)
 	rec.Inventory = slices.Clone(rec.Inventory)
 	rec.MaskedValues = cloneMaskedValues(rec.MaskedValues)
 

@@ -32,7 +32,7 @@ func (w *Waiter) Export(
 		name, export.Object, export.Field))
 	// The object may belong to somebody else, so it is watched by name.
 	events := observe.Watch(waitCtx, w.Access, w.Owner, []observe.Watched{
-		{ID: change.ID, Version: change.Type.GVK.Version, Others: true},
+		{ID: change.ID, Version: change.Type.GVK.Version, LacksOwnerLabel: true},
 	})
 	defer observe.Drain(cancel, events)
 

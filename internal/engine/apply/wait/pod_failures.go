@@ -139,8 +139,8 @@ func (w *Waiter) failHopeless(ctx context.Context, t *Target) {
 	}
 }
 
-// Sooner returns advice if pod_failure_timeout would have ended a wait that has run out of time.
-func (w *Waiter) Sooner(ctx context.Context, unready []*Target) []string {
+// PodFailureTimeoutAdvice returns advice if pod_failure_timeout would have ended a wait that has run out of time.
+func (w *Waiter) PodFailureTimeoutAdvice(ctx context.Context, unready []*Target) []string {
 	// The user has set it already, or a failure has ended the wait early.
 	if w.PodFailureTimeout > 0 || slices.ContainsFunc(unready, (*Target).HasFailed) {
 		return nil

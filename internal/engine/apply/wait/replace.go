@@ -73,10 +73,10 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 	}
 }
 
-// Unblock deletes stuck pods in the seconds that a rollback has after Ctrl-C. Other objects recover by themselves,
+// DeleteStuckPods deletes stuck pods in the seconds that a rollback has after Ctrl-C. Other objects recover by themselves,
 // but a StatefulSet stays down until its stuck pod is deleted. If the time does not suffice, [Target.StuckLines] has
 // the command.
-func (w *Waiter) Unblock(ctx context.Context, targets []*Target) {
+func (w *Waiter) DeleteStuckPods(ctx context.Context, targets []*Target) {
 	sets := slices.DeleteFunc(slices.Clone(targets), func(t *Target) bool {
 		return t.IsReady() || t.Change.ID.GroupKind() != object.StatefulSetKind
 	})

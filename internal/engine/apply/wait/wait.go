@@ -136,7 +136,7 @@ func (w *Waiter) watch(ctx context.Context, pending map[object.ID]*Target, optio
 			Version: t.Change.Type.GVK.Version,
 			// Objects of others lack our ownership label, and a controller may have overwritten it on one of ours.
 			// A watch by that label would miss them, so they are watched by name.
-			Others: t.isAwaitedOrPatched() || t.labelOverwritten,
+			LacksOwnerLabel: t.isAwaitedOrPatched() || t.labelOverwritten,
 		})
 	}
 

@@ -35,7 +35,7 @@ func (w *Writer) get(ctx context.Context, change *decide.Change) (*unstructured.
 	}
 
 	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (live *unstructured.Unstructured, err error) {
-		err = observe.Within(ctx, w.Access, change.Type.GVK, w.Access.ReadTimeout, func(ctx context.Context) error {
+		err = observe.WithTimeLimit(ctx, w.Access, change.Type.GVK, w.Access.ReadTimeout, func(ctx context.Context) error {
 			live, err = w.Access.Get(ctx, change.Type, change.ID)
 			return err
 		})

@@ -107,7 +107,7 @@ func AwaitDependents(
 		return err
 	}
 
-	if err := pending(record.Names(remaining)); err != nil {
+	if err := pending(record.PhaseList(remaining)); err != nil {
 		return err
 	}
 	selectDependents := func(headers []record.Header) []record.Header { return dependents(id, headers) }
@@ -119,7 +119,7 @@ func AwaitDependents(
 	return fault.ComponentErrorf(fmt.Sprintf("Component %s cannot be deleted yet", id),
 		"Other components depend on it: %s. Delete them first, or remove it from their dependencies. %s "+
 			`With reconcile_policy = "Once", also remove that argument. Nothing was deleted.`,
-		record.Names(remaining), targetAdvice)
+		record.PhaseList(remaining), targetAdvice)
 }
 
 // awaitDeletions waits for the deletion of the components that selectBlockers picks. It returns those that
@@ -191,7 +191,7 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 	return warnings, fault.ComponentErrorf(fmt.Sprintf("Blueprint %s cannot be deleted yet", id),
 		"These components use it: %s. Keep the blueprint in the configuration, and first apply their deletion or their new source. "+
 			"Then remove the blueprint in a second apply. "+
-			"If the blueprint is replaced, set create_before_destroy. Nothing was deleted.", record.Names(remaining))
+			"If the blueprint is replaced, set create_before_destroy. Nothing was deleted.", record.PhaseList(remaining))
 }
 
 // readableHeaders returns the headers of all records in the cluster, which give each component's phase and

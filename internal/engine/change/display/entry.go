@@ -41,11 +41,11 @@ func EntryFields(key, before, after string) string {
 	}
 
 	if len(names) == 0 {
-		return fields.FewOf(all)
+		return fields.JoinFirstFew(all)
 	}
-	if text := fields.FewOf(names); text == strings.Join(names, ", ") {
+	if text := fields.JoinFirstFew(names); text == strings.Join(names, ", ") {
 		// All names fit, so they keep their order.
 		return text
 	}
-	return fields.FewOf(append(images, others...))
+	return fields.JoinFirstFew(append(images, others...))
 }

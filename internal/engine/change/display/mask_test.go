@@ -260,7 +260,7 @@ func TestMaskedLeavesAreFilledFromLive(t *testing.T) {
 	}
 	live := secretOf(map[string]string{"a": "live", "b/c": "2", "foreign": "4"})
 	live.Object["long"] = obj.Object["long"]
-	got := fields.Fill(decoded(t, text), live.Object, nil)
+	got := fields.FillFromLive(decoded(t, text), live.Object, nil)
 	want := secretOf(map[string]string{"a": "live", "b/c": "2"}).Object
 	want["long"] = obj.Object["long"]
 	want["data"].(map[string]any)["gone"] = "(sensitive, v1)"

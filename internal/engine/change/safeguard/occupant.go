@@ -90,7 +90,7 @@ func (g Safeguard) occupantOf(
 func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
 	// Records come first, because they count without an ownership label.
 	switch {
-	case record.HasLabels(o.Labels), o.Labels["owner"] == "helm":
+	case record.HasRecordLabels(o.Labels), o.Labels["owner"] == "helm":
 		return true, nil
 	case g.access.OwnerLabels().OwnerOf(o).Hash == "":
 		// The object has no ownership label.

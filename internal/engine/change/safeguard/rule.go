@@ -115,7 +115,7 @@ func (r rule) judgePVC(o *occupant, fate fate) outcome {
 	switch {
 	case o.DeletionTimestamp != nil:
 		return derived
-	case component.PolicyOn(o.Annotations, r.prefix).Keeps(r.wholeComponent):
+	case component.DeletePolicyOf(o.Annotations, r.prefix).Orphans(r.wholeComponent):
 		return blocks
 	case fate == garbage, o.allOwners(ofPod):
 		// Its owners are gone, or it is the ephemeral volume of a pod.

@@ -68,7 +68,7 @@ func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanR
 		results, err := survey()
 		if err != nil && waited && ctx.Err() != nil {
 			// The interruption has hit a survey instead of a pause. What the previous one has found says more.
-			return fault.InterruptedAt(ctx, refusal, overdue())
+			return fault.InterruptedWithProblems(ctx, refusal, overdue())
 		}
 		if err != nil {
 			return err
@@ -94,7 +94,7 @@ func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanR
 
 		select {
 		case <-ctx.Done():
-			return fault.InterruptedAt(ctx, refusal, overdue())
+			return fault.InterruptedWithProblems(ctx, refusal, overdue())
 		case <-time.After(min(pause, remaining)):
 		}
 	}

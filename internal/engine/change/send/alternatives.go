@@ -20,7 +20,7 @@ func (l leftovers) suspects() *fieldpath.Set {
 
 	// What the update removes. top is the largest part around the field that the manifest lacks.
 	for path := range l.dropped.Union(l.takenOver).All() {
-		top := outermost(path, func(outer fieldpath.Path) bool { return !fields.Reaches(l.manifestLeaves, outer) })
+		top := outermost(path, func(outer fieldpath.Path) bool { return !fields.HasAtOrBelow(l.manifestLeaves, outer) })
 		changed.Insert(top)
 		// A whole map has left, such as httpGet, and may still hold defaults. A top-level map such as spec is no
 		// suspect.
@@ -49,15 +49,15 @@ func (l leftovers) suspects() *fieldpath.Set {
 		siblings, _ := parent.(map[string]any)
 		for name := range siblings {
 			other := fields.Sibling(path, name)
-			inManifest := fields.Reaches(l.manifestLeaves, other)
-			if !inManifest && (name == "caBundle" || !fields.Reaches(l.heldByOthers, other)) {
+			inManifest := fields.HasAtOrBelow(l.manifestLeaves, other)
+			if !inManifest && (name == "caBundle" || !fields.HasAtOrBelow(l.heldByOthers, other)) {
 				found.Insert(other)
 			}
 		}
 	}
 
 	// The metadata and the status have no alternatives.
-	return fields.Filter(found, func(path fieldpath.Path) bool { return !cluster.IsBookkeeping(path) })
+	return fields.Filter(found, func(path fieldpath.Path) bool { return !cluster.IsMetadataOrStatus(path) })
 }
 
 // outermost returns the shortest beginning of a path that meets a condition, or else the whole path.

@@ -72,7 +72,7 @@ func nulledKeys(change *decide.Change, managed *fieldpath.Set) *fieldpath.Set {
 		// item is the position of the outermost list item with a key in the path.
 		item := slices.IndexFunc(path, func(e fieldpath.PathElement) bool { return e.Key != nil })
 		ignored := change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path)
-		if item < 0 || ignored || cluster.IsBookkeeping(path) {
+		if item < 0 || ignored || cluster.IsMetadataOrStatus(path) {
 			return false // The field is in no such item, is left to others, or belongs to the metadata or the status.
 		}
 

@@ -41,9 +41,9 @@ func (l leftovers) removableFromFormerTools(former *fieldpath.Set) *fieldpath.Se
 		// The list item around the field if the manifest lacks that item, or else the field itself.
 		item := outermost(path, func(outer fieldpath.Path) bool {
 			isListItem := outer[len(outer)-1].FieldName == nil
-			return isListItem && !fields.Reaches(l.manifestLeaves, outer)
+			return isListItem && !fields.HasAtOrBelow(l.manifestLeaves, outer)
 		})
-		return fields.Reaches(l.dropped, item) && !fields.Reaches(others, item)
+		return fields.HasAtOrBelow(l.dropped, item) && !fields.HasAtOrBelow(others, item)
 	})
 }
 

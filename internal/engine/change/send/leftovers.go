@@ -124,7 +124,7 @@ func leftoversOf(
 	builtin := object.IsBuiltin(live.GroupVersionKind().Group)
 	for path := range manifestLeaves.All() {
 		member := l.settingsOfFormerType(path)
-		if member != nil && (builtin || !fields.Reaches(l.heldByOthers, member)) {
+		if member != nil && (builtin || !fields.HasAtOrBelow(l.heldByOthers, member)) {
 			l.stale.Insert(member)
 		}
 	}
@@ -133,7 +133,7 @@ func leftoversOf(
 
 // manifestOmits reports whether the manifest lacks a field of the live object, or leaves it blank.
 func (l leftovers) manifestOmits(path fieldpath.Path) bool {
-	if !fields.Reaches(l.manifestLeaves, path) {
+	if !fields.HasAtOrBelow(l.manifestLeaves, path) {
 		return true
 	}
 
@@ -167,10 +167,10 @@ func (l leftovers) aliasesOf(path fieldpath.Path) []fieldpath.Path {
 	var aliases []fieldpath.Path
 	for name, other := range siblings {
 		// Two labels or annotations often have the same text, and are never aliases.
-		if text == "" || other != text || cluster.IsBookkeeping(path) {
+		if text == "" || other != text || cluster.IsMetadataOrStatus(path) {
 			continue
 		}
-		if alias := fields.Sibling(path, name); !fields.Reaches(l.manifestLeaves, alias) {
+		if alias := fields.Sibling(path, name); !fields.HasAtOrBelow(l.manifestLeaves, alias) {
 			aliases = append(aliases, alias)
 		}
 	}
@@ -223,7 +223,7 @@ func (l leftovers) wrongFields(result *unstructured.Unstructured) *fieldpath.Set
 func (l leftovers) lostEmptyValues(result *unstructured.Unstructured) *fieldpath.Set {
 	mayOutliveApply := l.mayOutliveApply()
 	return fields.Filter(l.manifestLeaves, func(path fieldpath.Path) bool {
-		if !fields.Reaches(mayOutliveApply, path) {
+		if !fields.HasAtOrBelow(mayOutliveApply, path) {
 			return false
 		}
 		asked, _ := fields.At(l.manifest, path)
@@ -257,7 +257,7 @@ func (l leftovers) fieldsToOmit() *fieldpath.Set {
 	removed := l.dropped.Union(l.takenOver).Difference(l.heldByOthers)
 	for path := range removed.Union(l.stale).All() {
 		gone.Insert(outermost(path, func(outer fieldpath.Path) bool {
-			return !fields.Reaches(l.manifestLeaves, outer) && !fields.Reaches(l.heldByOthers, outer)
+			return !fields.HasAtOrBelow(l.manifestLeaves, outer) && !fields.HasAtOrBelow(l.heldByOthers, outer)
 		}))
 	}
 	return gone

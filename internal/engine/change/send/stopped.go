@@ -78,7 +78,7 @@ func retainPVCs(s *session.Access, change *decide.Change, obj *unstructured.Unst
 // restoreAfterStop gives an object the values from before the stop. It keeps the annotations of the stop until
 // [GiveBack], so that a later update does not reset these values if the apply is interrupted in between.
 func restoreAfterStop(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
-	field, value, setByManifest := change.Resumes(before)
+	field, value, setByManifest := change.SwitchAfterStart(before)
 	if !setByManifest {
 		jsonvalue.PutValueAt(obj.Object, field.Pointer, value)
 		// There is no value to restore, or it was the default, which the API server sets again.
@@ -132,7 +132,7 @@ func GiveBack(
 	if len(pointers) == 0 {
 		return written, nil
 	}
-	return s.Cluster.Disown(ctx, change.Type, written, pointers, s.OwnerLabels().OfStop())
+	return s.Cluster.Disown(ctx, change.Type, written, pointers, s.OwnerLabels().StopAnnotationKeys())
 }
 
 // resumedSwitch returns the field that has stopped an object, such as its replicas, and the value from before the stop
@@ -142,6 +142,6 @@ func resumedSwitch(s *session.Access, change *decide.Change) (pointer string, va
 	if !wasStopped || change.Stopped {
 		return "", nil // The object was not stopped, or stays stopped.
 	}
-	field, value, _ := change.Resumes(before)
+	field, value, _ := change.SwitchAfterStart(before)
 	return field.Pointer, value
 }

@@ -65,7 +65,7 @@ func CreateSuccessor(
 
 	// The request was not sent, because the StatefulSet would adopt surplus pods and delete their PVCs.
 	// No plan can name those PVCs while it is missing, so it is created with whenScaled: Retain.
-	loss.Keep(object.StatefulSetKind, obj.Object)
+	loss.SetRetain(object.StatefulSetKind, obj.Object)
 	return creator.Create(ctx, served, obj, cluster.Persist)
 }
 

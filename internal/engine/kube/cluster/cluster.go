@@ -28,7 +28,7 @@ type Cluster struct {
 	core rest.Interface
 	// throttle remembers the last answer "429 Too Many Requests".
 	throttle *throttle
-	// impersonator is the connection from which [Cluster.As] has made this one. It is nil without impersonation.
+	// impersonator is the connection from which [Cluster.Impersonate] has made this one. It is nil without impersonation.
 	impersonator *Cluster
 
 	mu sync.Mutex
@@ -92,9 +92,9 @@ func New(config *rest.Config, fieldManager string) (*Cluster, error) {
 	}, nil
 }
 
-// As returns a connection that impersonates another user, such as the service account of a component. Types, schemas,
+// Impersonate returns a connection that impersonates another user, such as the service account of a component. Types, schemas,
 // logs and files behind Services are still read with the identity of this connection.
-func (c *Cluster) As(user string) (*Cluster, error) {
+func (c *Cluster) Impersonate(user string) (*Cluster, error) {
 	config := rest.CopyConfig(c.config)
 	config.Impersonate = rest.ImpersonationConfig{UserName: user}
 	client, err := newHTTPClient(config)

@@ -52,7 +52,7 @@ func IsUnnamedLoss(err error) bool { return errors.Is(err, errUnnamed) }
 // over its data, such as replicas and retention policies, as the write would leave them. It is nil for
 // a deletion.
 func Refusal(live loss.DataOwner, after loss.Rules, namedLosses loss.NamedLosses) error {
-	unapproved := namedLosses.Lacks(loss.Of(live, after))
+	unapproved := namedLosses.Uncovered(loss.DestroyedData(live, after))
 	if len(unapproved) == 0 {
 		return nil
 	}
@@ -139,10 +139,10 @@ func checkWrite(ctx context.Context, c *Cluster, t object.Type, send sender) (ch
 	if IsGone(err) {
 		// Even a create can destroy data. A new StatefulSet adopts the pods that a former one has left,
 		// and deletes the PVCs of those beyond its replicas. So compare it with a copy of itself, which
-		// loss.Keep gives the policy Retain.
+		// loss.SetRetain gives the policy Retain.
 		live = predicted.DeepCopy()
 		err = nil
-		loss.Keep(t.GVK.GroupKind(), live.Object)
+		loss.SetRetain(t.GVK.GroupKind(), live.Object)
 	}
 	if err != nil {
 		return "", err

@@ -79,7 +79,7 @@ func wantEvents(t *testing.T, events <-chan Event, want ...string) {
 			case e.Type == Changed:
 				got = append(got, e.ID.Name)
 			default:
-				got = append(got, map[Report]string{Deleted: "-" + e.ID.Name, Synced: "synced", Refused: "refused"}[e.Type])
+				got = append(got, map[WatchEventType]string{Deleted: "-" + e.ID.Name, Synced: "synced", Refused: "refused"}[e.Type])
 			}
 		case <-time.After(waitTimeout):
 		}
@@ -220,7 +220,7 @@ func TestALostLoginEndsEveryWait(t *testing.T) {
 func TestWatchFailsWithoutPermission(t *testing.T) {
 	t.Parallel()
 	p := newPlace(t)
-	nobody, err := p.As("nobody")
+	nobody, err := p.Impersonate("nobody")
 	if err != nil {
 		t.Fatal(err)
 	}

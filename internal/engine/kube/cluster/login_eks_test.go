@@ -58,7 +58,7 @@ func TestEKSAcceptsTheToken(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			own, cloud := connectToEKS(t, c.login, c.variables...)
-			actor, err := own.As("somebody")
+			actor, err := own.Impersonate("somebody")
 			if err != nil {
 				t.Fatal(err)
 			}

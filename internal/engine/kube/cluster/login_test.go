@@ -62,7 +62,7 @@ func TestAFailedLoginIsNoUnreachableCluster(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			own := connect(t, &rest.Config{Host: "https://" + closedPort(t), ExecProvider: c.plugin})
-			actor, err := own.As("somebody")
+			actor, err := own.Impersonate("somebody")
 			if err != nil {
 				t.Fatal(err)
 			}

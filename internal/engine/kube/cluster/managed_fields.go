@@ -200,9 +200,9 @@ func mustStay(path fieldpath.Path) bool {
 	return isField(last, "caBundle") || isField(last, "kubectl.kubernetes.io/restartedAt")
 }
 
-// IsBookkeeping reports whether a field belongs to the metadata or the status, which the API server
+// IsMetadataOrStatus reports whether a field belongs to the metadata or the status, which the API server
 // and this provider maintain at each write.
-func IsBookkeeping(path fieldpath.Path) bool {
+func IsMetadataOrStatus(path fieldpath.Path) bool {
 	return isField(path[0], "status") || isField(path[0], "metadata")
 }
 

@@ -21,12 +21,12 @@ func IsRemovedVersion(err error) bool {
 	return err != nil && strings.Contains(err.Error(), removedVersionWords)
 }
 
-// RenewVersions moves the entries of managedFields whose version is no longer served to the version of a
+// RenewManagedFieldsVersions moves the entries of managedFields whose version is no longer served to the version of a
 // type. It returns the object afterwards, and sends no request if all entries have that version.
 //
 // Each entry of managedFields names the API version of its write, and the API server converts the object
 // to all of them. If the CRD no longer has one, a server-side apply fails, and other writes can drop all entries.
-func RenewVersions(
+func RenewManagedFieldsVersions(
 	ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
 	if object.IsBuiltin(t.GVK.Group) {

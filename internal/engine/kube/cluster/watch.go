@@ -17,7 +17,7 @@ import (
 
 // Event is one message of a [Watch].
 type Event struct {
-	Type Report
+	Type WatchEventType
 	// ID names the object of the types [Changed] and [Deleted].
 	ID object.ID
 	// Object is set for the type [Changed].
@@ -26,12 +26,12 @@ type Event struct {
 	Err error
 }
 
-// Report says what an [Event] is about.
-type Report int
+// WatchEventType says what an [Event] is about.
+type WatchEventType int
 
 const (
 	// Changed reports an object that exists at the start, is new, or has changed.
-	Changed Report = iota
+	Changed WatchEventType = iota
 	// Deleted reports an object that was deleted, or that is no longer selected.
 	Deleted
 	// Synced follows the objects that exist at the start. A watch sends it once.

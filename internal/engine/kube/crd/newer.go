@@ -11,10 +11,10 @@ import (
 	kubeversion "k8s.io/apimachinery/pkg/version"
 )
 
-// Bundles returns the releases that two CRDs declare in an annotation such as
+// BundleVersions returns the releases that two CRDs declare in an annotation such as
 // gateway.networking.k8s.io/bundle-version. ok is false unless both declare a semantic version under the same key, and
 // these differ.
-func Bundles(live, manifest *unstructured.Unstructured) (liveRelease, manifestRelease *semver.Version, ok bool) {
+func BundleVersions(live, manifest *unstructured.Unstructured) (liveRelease, manifestRelease *semver.Version, ok bool) {
 	annotations := manifest.GetAnnotations()
 	for _, key := range slices.Sorted(maps.Keys(annotations)) {
 		if !strings.HasSuffix(key, "/bundle-version") {
@@ -33,7 +33,7 @@ func Bundles(live, manifest *unstructured.Unstructured) (liveRelease, manifestRe
 // IsNewer reports whether the live CRD is newer than a manifest, which would so downgrade it.
 func IsNewer(live, manifest *unstructured.Unstructured) bool {
 	// Declared releases decide, because a newer release can also drop a field.
-	if liveRelease, manifestRelease, ok := Bundles(live, manifest); ok {
+	if liveRelease, manifestRelease, ok := BundleVersions(live, manifest); ok {
 		return liveRelease.GreaterThan(manifestRelease)
 	}
 

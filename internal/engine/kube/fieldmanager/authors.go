@@ -2,9 +2,9 @@ package fieldmanager
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// WritesReleases reports whether a field manager is Helm: its CLI, Flux's helm-controller, the Helm provider for
+// IsHelm reports whether a field manager is Helm: its CLI, Flux's helm-controller, the Helm provider for
 // Terraform, or another program that embeds its library.
-func (r Roles) WritesReleases(entry metav1.ManagedFieldsEntry) bool {
+func (r Roles) IsHelm(entry metav1.ManagedFieldsEntry) bool {
 	return HasPrefix(entry, Helm, HelmProvider) || r.IsEmbeddedHelm(entry)
 }
 

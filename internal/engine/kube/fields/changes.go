@@ -11,8 +11,8 @@ import (
 // maxFieldsInEntry is the maximum number of fields in the entry of a changed object.
 const maxFieldsInEntry = 3
 
-// FewOf joins the first of some field names and counts the rest.
-func FewOf(fields []string) string {
+// JoinFirstFew joins the first of some field names and counts the rest.
+func JoinFirstFew(fields []string) string {
 	// A single further name is printed, instead of "and 1 more".
 	if len(fields) > maxFieldsInEntry+1 {
 		return phrase.FirstOf(fields, maxFieldsInEntry)

@@ -145,5 +145,5 @@ func isBinary(text string) bool {
 	first, _, _ := strings.Cut(text, "\n")
 	_, err := base64.StdEncoding.DecodeString(text)
 	isBase64 := err == nil && len(first) >= shortestLine
-	return isBase64 || !utf8.ValidString(text) || object.Deceives(text)
+	return isBase64 || !utf8.ValidString(text) || object.MisleadsTerminal(text)
 }

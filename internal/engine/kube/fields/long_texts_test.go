@@ -12,7 +12,7 @@ import (
 func keptTexts(t *testing.T, kind string, spec map[string]any, former LongTexts) LongTexts {
 	t.Helper()
 	whole := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": kind, "spec": spec}}
-	shown, err := Show(whole, map[string]bool{"/spec/masked": false}, nil, func(string) string { return Mask(1) })
+	shown, err := EncodeMasked(whole, map[string]bool{"/spec/masked": false}, nil, func(string) string { return Mask(1) })
 	if err != nil {
 		t.Fatal(err)
 	}

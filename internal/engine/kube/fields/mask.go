@@ -52,10 +52,10 @@ func ElideDrifted(inState map[string]any, live any) string {
 	return Elide(object.LeafText(live))
 }
 
-// Show returns the canonical JSON of an object as the state keeps it. secrets has the JSON pointers to secret
+// EncodeMasked returns the canonical JSON of an object as the state keeps it. secrets has the JSON pointers to secret
 // values as its keys, and mask returns the text for each; see [PointersToMask]. Fields that match a pattern in ignored
 // get [IgnoredMask], and large values are elided.
-func Show(
+func EncodeMasked(
 	obj *unstructured.Unstructured, secrets map[string]bool, ignored []string, mask func(pointer string) string,
 ) (string, error) {
 	content := runtime.DeepCopyJSON(obj.Object)
@@ -79,7 +79,7 @@ func Show(
 	return object.EncodeForState(content)
 }
 
-// Elided returns a copy of an object with the elisions of [Show], but without its masks.
+// Elided returns a copy of an object with the elisions of [EncodeMasked], but without its masks.
 func Elided(content map[string]any) map[string]any {
 	elided := runtime.DeepCopyJSON(content)
 	elideStrings(elided, IsMasked)
@@ -137,7 +137,7 @@ func elideSchemas(content map[string]any) {
 // terminal. The latter needs several lines, because Terraform prints only such texts without escaping them.
 func needsElision(value any) bool {
 	text, _ := value.(string)
-	return len(text) > elisionLimit || (strings.Contains(text, "\n") && object.Deceives(text))
+	return len(text) > elisionLimit || (strings.Contains(text, "\n") && object.MisleadsTerminal(text))
 }
 
 // elideStrings elides the texts that a function chooses.
@@ -152,7 +152,7 @@ func elideStrings(content any, choose func(any) bool) {
 }
 
 // IsMasked reports whether a value in the state is a mask or an elision. Its text suffices to tell, because
-// [Show] elides each text of a manifest that looks like one.
+// [EncodeMasked] elides each text of a manifest that looks like one.
 func IsMasked(value any) bool {
 	return value == IgnoredMask || diff.IsHidden(value) || isElided(value)
 }
@@ -193,10 +193,10 @@ func MaskedPointers(value any) []string {
 	return pointers
 }
 
-// Fill replaces the masked and elided values of an object in the state by those of the live one.
+// FillFromLive replaces the masked and elided values of an object in the state by those of the live one.
 // So the applied object can be compared and tried again although it was not stored. Ignored fields get
 // their live value, too, or are removed if there is none, so that they never differ.
-func Fill(inState map[string]any, live map[string]any, ignored []string) map[string]any {
+func FillFromLive(inState map[string]any, live map[string]any, ignored []string) map[string]any {
 	filled := runtime.DeepCopyJSON(inState)
 	for _, pointer := range MaskedPointers(inState) {
 		if value, ok := LiveValue(inState, live, pointer); ok {

@@ -33,11 +33,11 @@ func TestShow(t *testing.T) {
 		"an ignored secret shows no version":      {`{spec: {a: b}}`, "/spec/a", []string{"/spec"}, `{spec: "` + IgnoredMask + `"}`},
 	} {
 		obj := &unstructured.Unstructured{Object: parsed(t, c.manifest)}
-		text, err := Show(obj, map[string]bool{c.secret: false}, c.ignored, func(string) string { return Mask(1) })
+		text, err := EncodeMasked(obj, map[string]bool{c.secret: false}, c.ignored, func(string) string { return Mask(1) })
 		if diff := cmp.Diff(parsed(t, c.want), parsed(t, text)); diff != "" || err != nil {
 			t.Errorf("%s: %v\n%s", name, err, diff)
 		}
-		if diff := cmp.Diff(obj.Object, Fill(parsed(t, text), parsed(t, c.manifest), c.ignored)); diff != "" {
+		if diff := cmp.Diff(obj.Object, FillFromLive(parsed(t, text), parsed(t, c.manifest), c.ignored)); diff != "" {
 			t.Errorf("%s: filling in does not restore the object:\n%s", name, diff)
 		}
 	}

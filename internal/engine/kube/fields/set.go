@@ -11,8 +11,8 @@ import (
 // Identity are the fields that only say which object a manifest is about. Don't change the set.
 var Identity = fieldpath.NewSet(PathOf("/apiVersion"), PathOf("/kind"), PathOf("/metadata/name"), PathOf("/metadata/namespace"))
 
-// Reaches reports whether a set has a path, or a field below it.
-func Reaches(set *fieldpath.Set, path fieldpath.Path) bool {
+// HasAtOrBelow reports whether a set has a path, or a field below it.
+func HasAtOrBelow(set *fieldpath.Set, path fieldpath.Path) bool {
 	// Descend to the fields of the map or list that contains the last element.
 	for _, element := range path[:len(path)-1] {
 		set = set.WithPrefix(element)

@@ -18,7 +18,7 @@ import (
 )
 
 // DataOwner is a live object whose deletion or update can destroy data, such as a PVC, a StatefulSet or a custom
-// resource. It has what [Of] needs to know about that object.
+// resource. It has what [DestroyedData] needs to know about that object.
 type DataOwner struct {
 	ID  object.ID `json:"id"`
 	UID types.UID `json:"uid,omitempty"`

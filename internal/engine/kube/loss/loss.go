@@ -57,9 +57,9 @@ func IsDataOwner(kind schema.GroupKind) bool {
 // IsCustom reports whether the objects of a kind are custom resources, which hold the PVCs that they own.
 func IsCustom(kind schema.GroupKind) bool { return !object.IsBuiltin(kind.Group) }
 
-// Of returns the data that a request destroys. after are the replicas and policies that the object has after the
+// DestroyedData returns the data that a request destroys. after are the replicas and policies that the object has after the
 // request; nil for a deletion.
-func Of(live DataOwner, after Rules) []Data {
+func DestroyedData(live DataOwner, after Rules) []Data {
 	kind := live.ID.GroupKind()
 	deletes := after == nil
 
@@ -120,8 +120,8 @@ func (n NamedLosses) Covers(data Data) bool {
 	})
 }
 
-// Lacks returns the data that no named loss covers.
-func (n NamedLosses) Lacks(lost []Data) []Data {
+// Uncovered returns the data that no named loss covers.
+func (n NamedLosses) Uncovered(lost []Data) []Data {
 	return slices.DeleteFunc(slices.Clone(lost), n.Covers)
 }
 

@@ -72,7 +72,7 @@ func TestOf(t *testing.T) {
 		"a released volume is recycled":           {DataOwner{ID: volumeID, Released: true}, Rules{ReclaimPolicy: "Recycle"}, "disk"},
 		"a bound volume gets the policy":          {DataOwner{ID: volumeID}, Rules{ReclaimPolicy: Delete}, ""},
 	} {
-		if got := names(Of(test.live, test.after)); got != test.want {
+		if got := names(DestroyedData(test.live, test.after)); got != test.want {
 			t.Errorf("%s: the request destroys %q, want %q", name, got, test.want)
 		}
 	}
@@ -88,11 +88,11 @@ func TestAWriteThatKeepsDestroysNothing(t *testing.T) {
 		}
 		for range 100 {
 			live, after := set(RulesOf(draw()), func(c *PVC) { c.Surplus = random.IntN(2) == 0 }), draw()
-			if lost := Of(live, live.Rules); len(lost) > 0 {
+			if lost := DestroyedData(live, live.Rules); len(lost) > 0 {
 				t.Errorf("seed %d: writing %v again destroys %s", seed, live.Rules, names(lost))
 			}
-			Keep(object.StatefulSetKind, after)
-			if lost := Of(live, RulesOf(after)); len(lost) > 0 {
+			SetRetain(object.StatefulSetKind, after)
+			if lost := DestroyedData(live, RulesOf(after)); len(lost) > 0 {
 				t.Errorf("seed %d: changing %v to %v destroys %s", seed, live.Rules, after, names(lost))
 			}
 		}
@@ -161,7 +161,7 @@ func TestFindOwned(t *testing.T) {
 		if err := test.dataOwner.FindOwned(pvcs, owners{}.read); err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff(test.want, Keys(Of(test.dataOwner, nil))); diff != "" {
+		if diff := cmp.Diff(test.want, Keys(DestroyedData(test.dataOwner, nil))); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
 	}

@@ -73,9 +73,9 @@ func (r Rules) hasReplica(ordinal int) bool {
 	return first <= ordinal && ordinal < end
 }
 
-// Keep gives a StatefulSet or a PersistentVolume the policy Retain, so that writing it destroys no data. For a
+// SetRetain gives a StatefulSet or a PersistentVolume the policy Retain, so that writing it destroys no data. For a
 // StatefulSet, that is whenScaled, because whenDeleted has no effect on a write.
-func Keep(kind schema.GroupKind, content map[string]any) {
+func SetRetain(kind schema.GroupKind, content map[string]any) {
 	field := WhenScaled
 	if kind == object.VolumeKind {
 		field = ReclaimPolicy

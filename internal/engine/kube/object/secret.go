@@ -41,13 +41,13 @@ func SecretData(obj *unstructured.Unstructured) []string {
 	return texts
 }
 
-// SecretsIn returns what looks like a secret in a Secret; see [redact.InSecret]. It returns nothing for
+// SecretsIn returns what looks like a secret in a Secret; see [redact.GuessInSecretData]. It returns nothing for
 // other objects.
 func SecretsIn(obj *unstructured.Unstructured, names []string) []string {
 	if obj.GroupVersionKind().GroupKind() != SecretKind {
 		return nil
 	}
-	return redact.InSecret(DataOf(obj), names)
+	return redact.GuessInSecretData(DataOf(obj), names)
 }
 
 // SecretPointers returns the pointers to the data of a Secret, which is never shown. It returns

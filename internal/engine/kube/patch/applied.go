@@ -35,7 +35,7 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 		}
 		_, exists := fields.At(live.Object, path)
 		stillRemoved := field.Removes && !exists
-		stillSet := !field.Removes && fields.Reaches(own, path)
+		stillSet := !field.Removes && fields.HasAtOrBelow(own, path)
 		if stillRemoved || stillSet {
 			paths = append(paths, path)
 		}

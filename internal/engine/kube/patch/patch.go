@@ -200,7 +200,7 @@ func FieldsOf(content map[string]any, leaves *fieldpath.Set, live map[string]any
 		if isKey(path) {
 			// A key, such as the name of a container, only leads to the other fields of its item. It counts if there
 			// are none.
-			return !fields.Reaches(values, path[:len(path)-1])
+			return !fields.HasAtOrBelow(values, path[:len(path)-1])
 		}
 
 		// An empty map adds nothing to an existing one.
@@ -239,6 +239,6 @@ func Overlap(own, others *fieldpath.Set) *fieldpath.Set {
 		}
 
 		// They have the field, or one below it. A key is no conflict: two patches may both name the same container.
-		return !isKey(path) && fields.Reaches(leaves, path)
+		return !isKey(path) && fields.HasAtOrBelow(leaves, path)
 	})
 }

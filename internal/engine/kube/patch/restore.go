@@ -83,11 +83,11 @@ func restore(
 
 		_, exists := fields.At(live.Object, path)
 		stillRemoved := field.Removes && !exists
-		mayBePatched := fields.Reaches(managed, path) || stillRemoved
+		mayBePatched := fields.HasAtOrBelow(managed, path) || stillRemoved
 		if !mayBePatched {
 			continue // Nobody manages the field any more, as after somebody has deleted it.
 		}
-		if exists && fields.Reaches(others, path) {
+		if exists && fields.HasAtOrBelow(others, path) {
 			continue // Others manage the field now.
 		}
 
@@ -116,7 +116,7 @@ func (f Field) restoreIn(content map[string]any, path fieldpath.Path, others *fi
 
 	// The patch has added the field. Remove the outermost part of the path that is new, and has no field of others.
 	end := f.Existed + 1
-	for end < len(path) && fields.Reaches(others, path[:end]) {
+	for end < len(path) && fields.HasAtOrBelow(others, path[:end]) {
 		end++
 	}
 	fields.Remove(content, path[:end])

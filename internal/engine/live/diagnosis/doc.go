@@ -3,7 +3,7 @@
 // object is ready is decided in package status.
 //
 // Begin with [ReadDescendants], which finds the pods behind an object of any kind, and
-// [WhyTerminating]. [AskPods] finds out which objects such pods still need.
+// [WhyTerminating]. [FindNeededByPods] finds out which objects such pods still need.
 //
 // former_workloads.go and blocked_pods.go find out whether a former workload blocks new pods.
 package diagnosis

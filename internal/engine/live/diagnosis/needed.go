@@ -19,11 +19,11 @@ import (
 // Needed are objects that pods need, each with the name of one such pod.
 type Needed map[object.ID]string
 
-// AskPods finds out which of the objects, such as ConfigMaps, are still named by unfinished pods that descend from the
+// FindNeededByPods finds out which of the objects, such as ConfigMaps, are still named by unfinished pods that descend from the
 // ancestors. It lists the pods of each namespace once, and the owners only of pods that name one of the objects. If it
 // cannot list the owners, each pod with an owner counts. If it cannot list the pods, the answer is incomplete.
 // Both cases return an error beside the answer.
-func AskPods(
+func FindNeededByPods(
 	ctx context.Context, s *session.Access, ancestors map[object.ID]*unstructured.Unstructured, ids []object.ID,
 ) (Needed, error) {
 	asked := map[object.ID]bool{}

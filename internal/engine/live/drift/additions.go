@@ -56,7 +56,7 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	for path := range p.Fields.Intersection(managed).All() {
 		// This rule does not cover the metadata and the status. An addition to a pod template can run code, so it is
 		// drift.
-		if cluster.IsBookkeeping(path) || fields.DescribesPods(live.Object, path) {
+		if cluster.IsMetadataOrStatus(path) || fields.DescribesPods(live.Object, path) {
 			continue
 		}
 

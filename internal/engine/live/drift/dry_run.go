@@ -27,7 +27,7 @@ func DryRunApply(
 }
 
 // dryRunMerged imitates a server-side apply: it merges an object into the live one, and tries the result as a PUT.
-// The API server cannot merge until the apply has called [cluster.RenewVersions].
+// The API server cannot merge until the apply has called [cluster.RenewManagedFieldsVersions].
 func dryRunMerged(
 	ctx context.Context, s *session.Access, served object.Type, obj, live *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
@@ -41,7 +41,7 @@ func dryRunMerged(
 	}
 
 	// An apply removes the fields that the provider manages, and that the manifest no longer has.
-	dropped := fields.Filter(own, func(path fieldpath.Path) bool { return !fields.Reaches(projected.Fields, path) })
+	dropped := fields.Filter(own, func(path fieldpath.Path) bool { return !fields.HasAtOrBelow(projected.Fields, path) })
 	merged, err := projected.Live.RemoveItems(dropped).Merge(projected.Applied)
 	if err != nil {
 		return nil, err

@@ -84,7 +84,7 @@ func (c Comparison) projectSince(
 ) (*Projection, error) {
 	// The plan has masks in place of secrets. The written object has the applied values, so that an edit of a secret
 	// shows. The fields in ignore_fields get their live values instead, so that they never differ.
-	applied := fields.Fill(c.Planned, written.Object, c.Item.Ignored)
+	applied := fields.FillFromLive(c.Planned, written.Object, c.Item.Ignored)
 	for _, pointer := range c.Item.Ignored {
 		value, _ := jsonvalue.ValueAt(c.Live.Object, pointer)
 		jsonvalue.SetValueAt(applied, pointer, value)

@@ -19,7 +19,7 @@ func TestElidedHashesOfAManifestWithAnUnknownField(t *testing.T) {
 	}
 	key := []byte("key")
 	manifest := &unstructured.Unstructured{Object: content}
-	planned, err := fields.Show(manifest, nil, nil, nil)
+	planned, err := fields.EncodeMasked(manifest, nil, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

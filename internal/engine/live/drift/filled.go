@@ -96,9 +96,9 @@ func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructu
 	return webhook != nil && policy == "Fail" && err == nil && managed.Has(at)
 }
 
-// Filled returns the fields of a live object that the cluster has filled in, and pointers to those of
+// FilledByCluster returns the fields of a live object that the cluster has filled in, and pointers to those of
 // them that the manifest has. A value that this provider has set does not count.
-func Filled(
+func FilledByCluster(
 	ctx context.Context, s *session.Access, manifest map[string]any, live *unstructured.Unstructured,
 ) (*fieldpath.Set, []string, error) {
 	isInLive := func(f filledField) bool { return len(jsonvalue.Expand(live.Object, f.pattern)) > 0 }
@@ -128,7 +128,7 @@ func filledFieldsOf(manifest map[string]any, live *unstructured.Unstructured) []
 	return filledFields[kind]
 }
 
-// filled does the work of [Filled]. ours are the fields that the provider manages.
+// filled does the work of [FilledByCluster]. ours are the fields that the provider manages.
 func (p *Projection) filled(
 	manifest map[string]any, live *unstructured.Unstructured, ours *fieldpath.Set,
 ) (all *fieldpath.Set, pointers []string, _ error) {

@@ -157,7 +157,7 @@ func isRewritten(
 	isChangedWithin := func(path fieldpath.Path) bool {
 		was, _ := fields.At(earlier, path)
 		is, _ := fields.At(live.Object, path)
-		return !cluster.IsBookkeeping(path) && overlap(patternOf(path), within) && !reflect.DeepEqual(was, is)
+		return !cluster.IsMetadataOrStatus(path) && overlap(patternOf(path), within) && !reflect.DeepEqual(was, is)
 	}
 
 	entries := live.GetManagedFields()

@@ -29,7 +29,7 @@ func Load(ctx context.Context, s *session.Access, id component.Identity) (*recor
 	// The other components are only a hint, so an error does not matter.
 	headers, _ := record.Headers(ctx, s.ProviderCluster(), id.Namespace)
 	if len(headers) > 0 {
-		advice = "The namespace has these components: " + record.Names(headers) + "."
+		advice = "The namespace has these components: " + record.PhaseList(headers) + "."
 	}
 	return nil, AbsentError{
 		fault.ComponentErrorf("The component does not exist", "Component %s has no record in the cluster. %s", id, advice),

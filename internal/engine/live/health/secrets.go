@@ -62,7 +62,7 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 			continue
 		}
 		// An input such as "existingSecret" looks like a credential, but only names a Secret that the pods use.
-		secrets.Dismiss(object.SecretReferences(obj)...)
+		secrets.DismissGuesses(object.SecretReferences(obj)...)
 		if m.isNew(obj) {
 			secrets.AddChoices(object.SecretsIn(obj, names))
 		}

@@ -59,7 +59,7 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 	}
 
 	// Helm does not annotate hooks and the objects of crds/. For these, it suffices that the inventory lists them.
-	namedRelease := release.Of(live.GetAnnotations())
+	namedRelease := release.NameInAnnotations(live.GetAnnotations())
 	return namedRelease == "" || rec.TakesOver(namedRelease)
 }
 
@@ -89,10 +89,10 @@ func IsFailedHelmHook(live *unstructured.Unstructured) bool {
 	return release.IsHook(live) && diagnosis.HasFailed(live)
 }
 
-// KeepPolicies copies the annotations that are meant for this provider, such as delete-policy, from one object into
+// CopyPolicyAnnotations copies the annotations that are meant for this provider, such as delete-policy, from one object into
 // content. Neither Helm nor the owner of an object that the component leaves alone sets them, so their absence is no
 // difference.
-func KeepPolicies(s *session.Access, content, from map[string]any) {
+func CopyPolicyAnnotations(s *session.Access, content, from map[string]any) {
 	for key, value := range (&unstructured.Unstructured{Object: from}).GetAnnotations() {
 		if key == component.DependsOnAnnotation || object.IsOurKey(key, s.Options.AnnotationPrefix) {
 			_ = unstructured.SetNestedField(content, value, "metadata", "annotations", key)

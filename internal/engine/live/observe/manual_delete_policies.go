@@ -25,9 +25,9 @@ func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, ma
 	protecting := fieldpath.NewSet()
 	explicit, _ := object.Annotation(manifest, prefix, "delete-policy")
 	for key, value := range live.GetAnnotations() {
-		policy := component.PolicyOn(map[string]string{key: value}, prefix)
+		policy := component.DeletePolicyOf(map[string]string{key: value}, prefix)
 		// The policy may keep the object in a destroy, in a prune, or in both.
-		protects := policy.Keeps(true) || policy.Keeps(false)
+		protects := policy.Orphans(true) || policy.Orphans(false)
 		_, inManifest := manifest[key]
 		// The manifest's delete policy also wins over one that has the provider's other prefix.
 		overruled := explicit != "" && object.IsOurKey(key, prefix)

@@ -81,7 +81,7 @@ func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) 
 // ReadPVCPolicies replaces the annotations of PVCs with the delete policies in them.
 func ReadPVCPolicies(s *session.Access, pvcs []loss.PVC) {
 	for i, pvc := range pvcs {
-		pvcs[i].Policy = string(component.PolicyOn(pvc.Annotations, s.Options.AnnotationPrefix))
+		pvcs[i].Policy = string(component.DeletePolicyOf(pvc.Annotations, s.Options.AnnotationPrefix))
 		pvcs[i].Annotations = nil
 	}
 }

@@ -46,7 +46,7 @@ func OwnershipOf(
 	}
 
 	// The label names another owner. That does not count if its record is gone, or no longer lists the object.
-	listed, err := record.MayList(ctx, s, liveOwner, object.IDOf(live))
+	listed, err := record.MayHaveInInventory(ctx, s, liveOwner, object.IDOf(live))
 	if listed {
 		return component.Foreign, err
 	}
@@ -73,15 +73,15 @@ func ReadOwnership(s *session.Access, item *record.Item, live *unstructured.Unst
 	defaults := component.Defaults{Delete: item.DeletePolicy}
 	policies, problems := component.PoliciesOf(live, s.Options.AnnotationPrefix, defaults)
 	if len(problems) == 0 && policies.DeleteExplicit && policies.Delete != component.DeleteDelete {
-		item.DeletePolicy = record.Strictest(*item, policies.Delete)
+		item.DeletePolicy = record.StrictestDeletePolicy(*item, policies.Delete)
 		item.DeleteExplicit = true
 	}
 
 	// Helm does not prune an object with a live "helm.sh/resource-policy: keep", whatever the manifest says. The same
 	// holds here for the objects of a chart or a release, and for an annotation that somebody has set with kubectl.
 	annotations := live.GetAnnotations()
-	followsHelm := ofChart || release.Of(annotations) != "" || !ManualDeletePolicies(s, live, nil).Empty()
-	if followsHelm && component.PolicyOn(annotations, s.Options.AnnotationPrefix) == component.DeleteOrphan {
+	followsHelm := ofChart || release.NameInAnnotations(annotations) != "" || !ManualDeletePolicies(s, live, nil).Empty()
+	if followsHelm && component.DeletePolicyOf(annotations, s.Options.AnnotationPrefix) == component.DeleteOrphan {
 		item.DeletePolicy = component.DeleteOrphan
 		item.DeleteExplicit = true
 	}

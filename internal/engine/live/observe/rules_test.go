@@ -95,7 +95,7 @@ func TestALiveAnnotationOnlyPreventsDeletions(t *testing.T) {
 				after := before
 				ReadOwnership(session.New(session.Options{}), &after, pvc, false)
 				for _, destroy := range []bool{false, true} {
-					want := record.RemovalOf(before, destroy).Orphan || live.Keeps(destroy)
+					want := record.RemovalOf(before, destroy).Orphan || live.Orphans(destroy)
 					if stays := record.RemovalOf(after, destroy).Orphan; stays != want {
 						t.Errorf("recorded %s, live %s, adopted %t, destroy %t: it stays: %t", recorded, live, adopted, destroy, stays)
 					}

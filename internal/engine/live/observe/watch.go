@@ -15,9 +15,9 @@ type Watched struct {
 	ID object.ID
 	// Version is the API version in which to read the object, without the group.
 	Version string
-	// Others means that the object lacks the owner's label: it belongs to somebody else, or a controller has
+	// LacksOwnerLabel means that the object lacks the owner's label: it belongs to somebody else, or a controller has
 	// overwritten it. Such an object gets a watch of its own, by name.
-	Others bool
+	LacksOwnerLabel bool
 }
 
 // Watch reports changes of objects, like [cluster.Watch]. The objects of an owner share one watch for each
@@ -29,7 +29,7 @@ func Watch(ctx context.Context, s *session.Access, owner component.Owner, object
 			Type:      object.Type{GVK: o.ID.GroupKind().WithVersion(o.Version)},
 			Namespace: o.ID.Namespace,
 		}
-		if o.Others {
+		if o.LacksOwnerLabel {
 			selected.Name = o.ID.Name
 			selections = append(selections, selected)
 			continue

@@ -38,8 +38,8 @@ func merged(foreign, own map[string]string) map[string]string {
 	return all
 }
 
-// LabelLike gives the backup the labels and annotations that others have given the record.
-func (s *BackupStore) LabelLike(record *Store) { s.foreign = record.foreign }
+// CopyForeignMetadata gives the backup the labels and annotations that others have given the record.
+func (s *BackupStore) CopyForeignMetadata(record *Store) { s.foreign = record.foreign }
 
 // writeError returns the error of a failed write of one of the store's Secrets. It adds advice if admission is
 // the cause, because the user has no manifest of that Secret to correct.
@@ -58,7 +58,7 @@ func (s *secretStore) writeError(name string, err error) error {
 	// An admission policy, a webhook or a quota has rejected the Secret.
 	advice := "Ask an administrator to exempt Secrets of the type " + secretType + ". " +
 		"If the Secret exists and only lacks a label or an annotation, you can add that with kubectl."
-	quotaExceeded := cluster.IsTaken(err)
+	quotaExceeded := cluster.IsQuotaOrAddressTaken(err)
 	if quotaExceeded {
 		advice = "Raise the quota, or delete a Secret that you no longer need."
 	}

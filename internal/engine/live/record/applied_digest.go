@@ -12,11 +12,11 @@ import (
 const unknownDigest = "unknown"
 
 // AppliedDigest returns the digest of the manifest that was last applied to an object of the component. Usually an
-// annotation of the live object has it. In the cases of [KeepsDigest], the record's item has it instead.
+// annotation of the live object has it. In the cases of [OnlyItemHasDigest], the record's item has it instead.
 // item is nil if the inventory lacks the object.
 func AppliedDigest(access *session.Access, item *Item, live *unstructured.Unstructured) string {
 	switch {
-	case !KeepsDigest(access, item, live):
+	case !OnlyItemHasDigest(access, item, live):
 		// This case includes a nil item, so it comes first.
 		return access.OwnerLabels().DigestOf(live)
 	case item.Phase == Scheduled:
@@ -26,9 +26,9 @@ func AppliedDigest(access *session.Access, item *Item, live *unstructured.Unstru
 	return item.Digest
 }
 
-// KeepsDigest reports whether only the item, and not the annotation of the live object, says which manifest
+// OnlyItemHasDigest reports whether only the item, and not the annotation of the live object, says which manifest
 // was applied. Either the provider does not update that annotation, or a controller has changed it.
-func KeepsDigest(access *session.Access, item *Item, live *unstructured.Unstructured) bool {
+func OnlyItemHasDigest(access *session.Access, item *Item, live *unstructured.Unstructured) bool {
 	// The order matters: an annotation that is never updated differs from the item without any controller's doing.
 	switch digest := access.OwnerLabels().DigestOf(live); {
 	case item == nil:

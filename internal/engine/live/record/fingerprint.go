@@ -55,10 +55,10 @@ func newCipher(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// Decisive returns all of the state that can decide whether a plan is empty, as JSON for [Fingerprint.Sum].
+// FingerprintJSON returns all of the state that can decide whether a plan is empty, as JSON for [Fingerprint.Sum].
 // It must be the same after an apply, and after a refresh that finds no change. So it leaves out what can differ
 // between the two without affecting an empty plan. A new field counts unless this function leaves it out.
-func (p Prior) Decisive() ([]byte, error) {
+func (p Prior) FingerprintJSON() ([]byte, error) {
 	state := p.State
 	private := p.Private
 	state.ChartInfo = component.ChartInfo{}

@@ -102,8 +102,8 @@ func headersOf(list []metav1.PartialObjectMetadata) []Header {
 	return headers
 }
 
-// Names lists components with their phases for a message.
-func Names(headers []Header) string {
+// PhaseList lists components with their phases for a message.
+func PhaseList(headers []Header) string {
 	var texts []string
 	for _, header := range headers {
 		texts = append(texts, fmt.Sprintf("%s (%s)", header, header.Phase))

@@ -104,13 +104,13 @@ func HasCopiedOwnerLabels(ctx context.Context, access *session.Access, id object
 
 	// A backup tool, or a provider with another field_manager, also looks like a controller. So the labels are
 	// only a copy if the record of the owner that they name lacks the object.
-	listed, err := MayList(ctx, access, liveOwner, id)
+	listed, err := MayHaveInInventory(ctx, access, liveOwner, id)
 	return !listed, err
 }
 
-// MayList reports whether an owner may have an object in its inventory. In doubt, and with an error, it returns true,
+// MayHaveInInventory reports whether an owner may have an object in its inventory. In doubt, and with an error, it returns true,
 // so that nobody takes the object away from that owner.
-func MayList(ctx context.Context, access *session.Access, owner component.LiveOwner, id object.ID) (bool, error) {
+func MayHaveInInventory(ctx context.Context, access *session.Access, owner component.LiveOwner, id object.ID) (bool, error) {
 	_, namespace, name, ok := owner.ParseID()
 	if !ok {
 		// The owner is no component of this provider, so there is no record to ask.

@@ -79,8 +79,8 @@ func IsRecord(obj *unstructured.Unstructured) bool {
 	return kind == secretType
 }
 
-// HasLabels reports whether labels are those of a record, a backup or a blueprint.
-func HasLabels(labels map[string]string) bool { return labels[managedByLabel] == managedBy }
+// HasRecordLabels reports whether labels are those of a record, a backup or a blueprint.
+func HasRecordLabels(labels map[string]string) bool { return labels[managedByLabel] == managedBy }
 
 // BelongsTo reports whether labels are those of the record or the backup of the component with an owner ID.
 func BelongsTo(labels map[string]string, ownerID string) bool {

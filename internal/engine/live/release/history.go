@@ -110,7 +110,7 @@ func (h *History) addEarlier(older []unstructured.Unstructured) {
 	}
 }
 
-// takenOverBy begins the description of the revisions that [Supersede] has marked.
+// takenOverBy begins the description of the revisions that [MarkTakenOver] has marked.
 const takenOverBy = "superseded by component "
 
 // unfinished matches Helm's descriptions of failed and pending revisions.

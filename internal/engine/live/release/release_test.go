@@ -84,7 +84,7 @@ func TestTheReleaseOfAnObject(t *testing.T) {
 		"web":      {NameAnnotation: "web"},
 		"":         {NamespaceAnnotation: "shop"},
 	} {
-		if got := Of(annotations); got != want {
+		if got := NameInAnnotations(annotations); got != want {
 			t.Errorf("%v: got %q, want %q", annotations, got, want)
 		}
 	}

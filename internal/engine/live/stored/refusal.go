@@ -7,9 +7,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 )
 
-// Refusal returns what the API server would say about the values of an object under a CRD; nil if they
+// ValidateValues returns what the API server would say about the values of an object under a CRD; nil if they
 // are valid. The error can quote secrets.
-func Refusal(crdObject, obj *unstructured.Unstructured) error {
+func ValidateValues(crdObject, obj *unstructured.Unstructured) error {
 	compiled := compile(crd.SchemasOf(crdObject)[obj.GroupVersionKind().Version])
 	if compiled == nil {
 		// The CRD has no usable schema for the object's version, so there is nothing to validate with.

@@ -72,7 +72,7 @@ func renderKey(
 	inputDigest, digestErr := in.Digest()
 	text, err := object.EncodeCanonical([]any{
 		files, inputDigest, content, readsCluster, seesDefaultAPIs,
-		release.Renewal != nil, release.Alone, len(release.Held) > 0,
+		release.Renewal != nil, release.HideOwnObjects, len(release.HelmObjects) > 0,
 	})
 	if errors.Join(digestErr, err) != nil {
 		return ""
@@ -89,5 +89,5 @@ func (r *Rendered) isCurrent(ctx context.Context, in sandbox.Input, release Rele
 		return false
 	}
 	// If the cluster may have changed since, the calls are repeated, and must get the same answers.
-	return !release.Written || in.AnswersAlike(ctx, r.Calls)
+	return !release.ClusterMayHaveChanged || in.GetsSameAnswers(ctx, r.Calls)
 }

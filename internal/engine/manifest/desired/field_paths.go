@@ -92,5 +92,5 @@ func keysOfKind(pattern string, wants []*component.Want) string {
 	if len(keys) == 0 {
 		return ""
 	}
-	return " (objects of this kind: " + phrase.Shortened(keys) + ")"
+	return " (objects of this kind: " + phrase.SortedList(keys) + ")"
 }

@@ -31,8 +31,10 @@ type Future struct {
 	Asked component.AskedAPIs
 }
 
-// In returns a renderer whose templates look up objects in a future. It shares no results with this one.
-func (r *Renderer) In(future *Future) *Renderer { return &Renderer{Inputs: r.Inputs, future: future} }
+// WithFuture returns a renderer whose templates look up objects in a future. It shares no results with this one.
+func (r *Renderer) WithFuture(future *Future) *Renderer {
+	return &Renderer{Inputs: r.Inputs, future: future}
+}
 
 // wrapLookup returns a lookup that asks the cluster with ask, and adds the changes of the future to each answer.
 // Without a future, it returns ask.

@@ -34,7 +34,7 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 	for _, want := range wants {
 		s.Secrets.Allow(want.ID.Name, want.ID.Namespace)
 		// The name of a Secret that a pod uses is no secret, even if it stands under a key such as "passwordSecret".
-		s.Secrets.Dismiss(object.SecretReferences(want.Object)...)
+		s.Secrets.DismissGuesses(object.SecretReferences(want.Object)...)
 		// What looks like a secret in a Secret's data is redacted even if the plan shows it elsewhere.
 		s.Secrets.AddChoices(object.SecretsIn(want.Object, names))
 

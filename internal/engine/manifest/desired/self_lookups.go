@@ -291,7 +291,7 @@ func ownershipCheck(
 		}
 
 		// A deleted component has left the object to its successor, or it is in the Helm release that is taken over.
-		if s.OwnerLabels().IsDisowned(live) || slices.Contains(release.Held, object.IDOf(live)) {
+		if s.OwnerLabels().IsDisowned(live) || slices.Contains(release.HelmObjects, object.IDOf(live)) {
 			return true
 		}
 		if release.Creates && isLeftOver(s, c, live) {

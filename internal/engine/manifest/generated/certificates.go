@@ -73,9 +73,9 @@ func WithSigned(values component.Generated, ids []string) []string {
 	return slices.Sorted(maps.Keys(all))
 }
 
-// Unsigning returns the sorted identities of the CAs that cannot sign because their keys are not
+// SignedWithoutKey returns the sorted identities of the CAs that cannot sign because their keys are not
 // known, and of everything that they have signed. That happens if a takeover finds only the CA's certificate.
-func Unsigning(values component.Generated) []string {
+func SignedWithoutKey(values component.Generated) []string {
 	var ids []string
 	for _, value := range values {
 		// A hash derives from its password in the same way, but needs no key.

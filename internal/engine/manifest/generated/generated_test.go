@@ -86,7 +86,7 @@ func TestUnsigning(t *testing.T) {
 	values := certificates(t, "365")
 	values["password"] = text("heron")
 	values["hash"] = component.GeneratedValue{Function: "bcrypt", SignedBy: "password", Value: json.RawMessage(`"$2a$10$x"`)}
-	if got := generated.Unsigning(values); len(got) > 0 {
+	if got := generated.SignedWithoutKey(values); len(got) > 0 {
 		t.Errorf("with the key of the CA, it would generate %v again", got)
 	}
 
@@ -97,7 +97,7 @@ func TestUnsigning(t *testing.T) {
 	pair["Key"] = ""
 	keyless, _ := json.Marshal(pair)
 	values["ca"] = component.GeneratedValue{Function: "genCA", Value: keyless}
-	if diff := cmp.Diff([]string{"ca", "web"}, generated.Unsigning(values)); diff != "" {
+	if diff := cmp.Diff([]string{"ca", "web"}, generated.SignedWithoutKey(values)); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -111,10 +111,10 @@ func Certificates(values component.Generated) []string {
 	})
 }
 
-// Due returns the identities of the values that the next apply renews. That is the result of [Expiring], unless a
+// DueForRenewal returns the identities of the values that the next apply renews. That is the result of [Expiring], unless a
 // certificate expires that a field has kept from a Helm release. Nothing says which value that one stands for, so
 // all certificates are due then.
-func Due(values component.Generated, helmGenerated []component.HelmGeneratedField, now time.Time) []string {
+func DueForRenewal(values component.Generated, helmGenerated []component.HelmGeneratedField, now time.Time) []string {
 	for _, field := range helmGenerated {
 		if slices.ContainsFunc(certificatesIn(field), func(c *x509.Certificate) bool { return isDueForRenewal(c, now) }) {
 			return Certificates(values)
@@ -123,9 +123,9 @@ func Due(values component.Generated, helmGenerated []component.HelmGeneratedFiel
 	return Expiring(values, now)
 }
 
-// RestoredFields returns the Helm-generated fields after a rollback: the former ones, and those that the failed
-// update has added. They belong to the values of [Restored].
-func RestoredFields(former, failed []component.HelmGeneratedField) []component.HelmGeneratedField {
+// FieldsAfterRollback returns the Helm-generated fields after a rollback: the former ones, and those that the failed
+// update has added. They belong to the values of [ValuesAfterRollback].
+func FieldsAfterRollback(former, failed []component.HelmGeneratedField) []component.HelmGeneratedField {
 	added := slices.DeleteFunc(slices.Clone(failed), func(field component.HelmGeneratedField) bool {
 		return slices.Contains(former, field)
 	})

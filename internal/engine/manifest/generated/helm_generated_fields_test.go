@@ -97,7 +97,7 @@ func TestCertificatesOfATakeover(t *testing.T) {
 	t.Run("a kept certificate expires, however it is written", func(t *testing.T) {
 		for _, form := range []string{"indent 4 .", "indent 2 . | b64enc", "toJson ."} {
 			kept := []component.HelmGeneratedField{{Text: evaluate(t, "{{"+form+"}}", pemOf(t, old["ca"]))}}
-			got := [][]string{generated.Due(fresh, kept, time.Now()), generated.Due(fresh, kept, time.Now().AddDate(0, 0, 7))}
+			got := [][]string{generated.DueForRenewal(fresh, kept, time.Now()), generated.DueForRenewal(fresh, kept, time.Now().AddDate(0, 0, 7))}
 			if diff := cmp.Diff([][]string{nil, {"ca", "other", "web"}}, got); diff != "" {
 				t.Errorf("%s: %s", form, diff)
 			}

@@ -10,9 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Secrets returns the Secrets among some objects that may contain generated values other than times. A rollback or
+// SecretsWithValues returns the SecretsWithValues among some objects that may contain generated values other than times. A rollback or
 // a replacement keeps these together with the volumes that were initialised with their passwords.
-func Secrets(values component.Generated, objects map[object.ID]*unstructured.Unstructured) []object.ID {
+func SecretsWithValues(values component.Generated, objects map[object.ID]*unstructured.Unstructured) []object.ID {
 	values = Without(values, Times(values))
 
 	found := map[string]bool{}
@@ -38,10 +38,10 @@ func Secrets(values component.Generated, objects map[object.ID]*unstructured.Uns
 	return containing
 }
 
-// Restored returns the values after a rollback: the former ones, and those that the failed update has
+// ValuesAfterRollback returns the values after a rollback: the former ones, and those that the failed update has
 // added. A database may have initialised its volume with them. It leaves out values that derive from
 // a replaced one, such as a certificate of a renewed CA.
-func Restored(former, failed component.Generated) component.Generated {
+func ValuesAfterRollback(former, failed component.Generated) component.Generated {
 	var replaced []string
 	for id, value := range former {
 		if !bytes.Equal(value.Value, failed[id].Value) {

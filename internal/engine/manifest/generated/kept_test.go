@@ -35,7 +35,7 @@ func TestSecrets(t *testing.T) {
 		"a time is no reason for a Secret to stay": {resultOf("now", "2026-01-01T00:00:00Z", ""), nil},
 	} {
 		var got []string
-		for _, id := range generated.Secrets(component.Generated{"value": test.value}, objects) {
+		for _, id := range generated.SecretsWithValues(component.Generated{"value": test.value}, objects) {
 			got = append(got, id.Name)
 		}
 		slices.Sort(got)
@@ -51,7 +51,7 @@ func TestRestored(t *testing.T) {
 		"password": resultOf("randAlpha", "regenerated", ""), "hash": resultOf("bcrypt", "of regenerated", "password"), "added": resultOf("randAlpha", "added", ""),
 	}
 	want := component.Generated{"password": former["password"], "added": failed["added"]}
-	if diff := cmp.Diff(want, generated.Restored(former, failed)); diff != "" {
+	if diff := cmp.Diff(want, generated.ValuesAfterRollback(former, failed)); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -44,7 +44,7 @@ func Await(ctx context.Context, s *session.Access, c component.Component, step f
 		select {
 		case <-waiting.Done():
 			if ctx.Err() != nil {
-				return fault.InterruptedAt(ctx, err) // The run has ended before the ready_timeout.
+				return fault.InterruptedWithProblems(ctx, err) // The run has ended before the ready_timeout.
 			}
 			return withWaitingTime(err, c.ReadyTimeout)
 		case <-tick.C:

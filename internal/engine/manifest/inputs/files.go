@@ -43,7 +43,7 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	candidates := variantsOf(ctx, c, in, whole, selection)
 	used := *whole
 	wholeTree := tree.New(spec.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline})
-	used.Notes = slices.Concat(whole.Notes, plain.SkippedTemplates(wholeTree))
+	used.Notes = slices.Concat(whole.Notes, plain.NotesOnSkippedTemplates(wholeTree))
 	used.FS, used.Digest = candidates.choose(applied, whole.Digest != "")
 	if want := c.SourceDigest; want != "" && candidates.filesWithDigest(want) == nil {
 		return nil, mismatchError(whole.URL, "source_digest", want, used.Digest)

@@ -39,7 +39,7 @@ func TestProblemsOnlyConcernTheirFiles(t *testing.T) {
 	files := &FS{Root: Tree(map[string]Node{
 		"link": Refused(refused), "bad": File(nil).Unreadable(unreadable), "large": File([]byte("123")), "good": File([]byte("1")),
 	})}
-	files.Admit = func(_ string, size int64) error {
+	files.CheckSize = func(_ string, size int64) error {
 		if size > 2 {
 			return large
 		}

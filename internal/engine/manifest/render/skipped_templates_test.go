@@ -21,7 +21,7 @@ func TestSkippedTemplates(t *testing.T) {
 		"a chart has its own rules":   {"Chart.yaml", "", 0},
 	} {
 		in := files(t, map[string]string{"a.yaml.tpl": configMap("a"), test.file: test.content})
-		if got := plain.SkippedTemplates(tree.New(in.Files)); len(got) != test.notes {
+		if got := plain.NotesOnSkippedTemplates(tree.New(in.Files)); len(got) != test.notes {
 			t.Errorf("%s: got %q, want %d notes", name, got, test.notes)
 		}
 	}

@@ -115,7 +115,7 @@ func templateInput(in spec.Input, src tree.Tree, now time.Time) template.Input {
 		FS:                 src.FS,
 		Path:               src.Root(),
 		Origin:             src.Origin,
-		Foreign:            kustomize.BasesFolder,
+		RemoteBases:        kustomize.BasesFolder,
 		KustomizationFiles: konfig.RecognizedKustomizationFileNames(),
 		Values:             in.Values,
 		Name:               in.Release.Name,

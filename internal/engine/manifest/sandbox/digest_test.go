@@ -126,14 +126,14 @@ func TestJournalNoticesOtherAnswers(t *testing.T) {
 		}
 	}
 	calls := journal.Calls()
-	if len(calls) != 2 || !in.AnswersAlike(t.Context(), calls) {
+	if len(calls) != 2 || !in.GetsSameAnswers(t.Context(), calls) {
 		t.Errorf("want two calls that repeat, got %v", calls)
 	}
-	if (Input{}).AnswersAlike(t.Context(), calls) {
+	if (Input{}).GetsSameAnswers(t.Context(), calls) {
 		t.Error("the calls repeat without their function")
 	}
 	answer = "b"
-	if in.AnswersAlike(t.Context(), calls) {
+	if in.GetsSameAnswers(t.Context(), calls) {
 		t.Error("the calls repeat with another answer")
 	}
 }

@@ -52,7 +52,7 @@ func (j *Journal) Watch(in Input) Input {
 func (j *Journal) add(function string, arguments, results []reflect.Value) {
 	call := Call{Function: function}
 	question := &encoder{sorted: true}
-	// If the arguments or results cannot be encoded, Answer stays nil, so that [Input.AnswersAlike] returns false.
+	// If the arguments or results cannot be encoded, Answer stays nil, so that [Input.GetsSameAnswers] returns false.
 	if err := question.encode(arguments...); err == nil {
 		call.Arguments = question.text
 		call.Answer, _ = digestOf(results...)
@@ -77,8 +77,8 @@ const maxRepeated = 16
 
 var errOtherAnswer = errors.New("the call has another answer")
 
-// AnswersAlike repeats calls with the functions of an input, and reports whether all get their former answers.
-func (in Input) AnswersAlike(ctx context.Context, calls []Call) bool {
+// GetsSameAnswers repeats calls with the functions of an input, and reports whether all get their former answers.
+func (in Input) GetsSameAnswers(ctx context.Context, calls []Call) bool {
 	errs := parallel.Collect(ctx, maxRepeated, calls, func(call Call) error { return in.repeat(ctx, call) })
 	return errors.Join(errs...) == nil
 }

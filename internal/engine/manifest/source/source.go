@@ -39,7 +39,7 @@ func tooMany(what string, limit int) error {
 func withSizeLimit(root memfs.Node) *memfs.FS {
 	return &memfs.FS{
 		Root: root,
-		Admit: func(name string, size int64) error {
+		CheckSize: func(name string, size int64) error {
 			if size > maxBytes {
 				return tooLarge(name, maxBytes)
 			}

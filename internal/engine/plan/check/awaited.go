@@ -65,7 +65,7 @@ func ReadAwaited(
 		case readable && !c.Stopped:
 			// No apply follows that could notice the problem. An object that cannot be read may well be ready, and a
 			// stopped component runs no pods that could need it.
-			found.Notices = append(found.Notices, notice.Lost(want.ID, notReadyReason)...)
+			found.Notices = append(found.Notices, notice.AwaitedUnready(want.ID, notReadyReason)...)
 		}
 	}
 	return found, nil

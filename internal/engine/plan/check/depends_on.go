@@ -154,7 +154,7 @@ func awaitExternal(
 	}
 
 	// The component declares the object with the reconcile policy never. set.Awaited lacks it if the caller has not
-	// read such objects, as in [Checker.ValidObjects].
+	// read such objects, as in [Checker.CheckValidObjects].
 	if rendered.Awaits(id.String()) {
 		return nil, nil
 	}

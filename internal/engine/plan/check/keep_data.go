@@ -66,8 +66,8 @@ func KeepUnnamedData(
 // keep says how to prevent the deletion. With skip_safeguards, there is no error.
 func (c Consent) refuseProtectedPVCs(s *session.Access, dataOwner loss.DataOwner, keep string) error {
 	observe.ReadPVCPolicies(s, dataOwner.PVCs)
-	protected := slices.DeleteFunc(loss.Of(dataOwner, nil), func(pvc loss.Data) bool {
-		return !component.DeletePolicy(pvc.Policy).Keeps(c.Deletion)
+	protected := slices.DeleteFunc(loss.DestroyedData(dataOwner, nil), func(pvc loss.Data) bool {
+		return !component.DeletePolicy(pvc.Policy).Orphans(c.Deletion)
 	})
 	if len(protected) == 0 || c.SkipSafeguards {
 		return nil

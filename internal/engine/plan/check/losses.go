@@ -74,7 +74,7 @@ func refuseLosses(
 		}
 
 		err = refuseWrite(ctx, s, req, change, namedLosses)
-		if cluster.IsUnnamedLoss(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
+		if cluster.IsUnnamedLoss(err) && change.Action == decide.Update && !req.Preview.AnnouncesWrite(change.Key) {
 			// The plan shows no change of the object: only its reapply interval has passed. So skip the write.
 			change.Action = decide.Keep
 			err = nil
@@ -103,7 +103,7 @@ func refuseDeletion(
 	}
 
 	prefix := s.Options.AnnotationPrefix
-	lost := consent.NamedLosses.Lacks(loss.Of(dataOwner, nil))
+	lost := consent.NamedLosses.Uncovered(loss.DestroyedData(dataOwner, nil))
 	if len(lost) == 0 {
 		// The plan names all of the data. But a PVC may have a delete policy that keeps it.
 		keep := "remove the update policy recreate or the annotation " + prefix + "/purge-order"

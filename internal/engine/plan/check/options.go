@@ -19,9 +19,9 @@ type Options struct {
 	// DispositionOfExisting says what the run does with an existing component that a create finds under its own
 	// name. It may be nil.
 	DispositionOfExisting func(owner string) replacements.Disposition
-	// Unchecked says that a policy or a timeout is not known yet, so that the plan consists of the planned values
+	// UnknownSettings says that a policy or a timeout is not known yet, so that the plan consists of the planned values
 	// only.
-	Unchecked bool
+	UnknownSettings bool
 	// Apply says that the plan is applied at once. Then it is complete even if only the record has
 	// to be written.
 	Apply bool

@@ -169,7 +169,7 @@ func (x objectChecker) recheckMoved(changes []*decide.Change, problems []error, 
 // dependsOnOthers reports whether an error is a refusal that other objects can cause. That is a quota, port or address
 // which is used up, a denial by admission, or a missing object such as the role of a binding.
 func dependsOnOthers(err error) bool {
-	return cluster.IsTaken(err) || cluster.ReasonOf(err) == cluster.Denied || cluster.IsGone(err)
+	return cluster.IsQuotaOrAddressTaken(err) || cluster.ReasonOf(err) == cluster.Denied || cluster.IsGone(err)
 }
 
 // checkDeferred checks an object whose refusal is only a warning, with the given reason.
@@ -232,12 +232,12 @@ func (o *owners) resolvedBy(
 // exceedsQuota reports whether a refusal comes from a ResourceQuota, and not from a port or address that is in
 // use.
 func exceedsQuota(err error) bool {
-	return cluster.IsTaken(err) && cluster.ReasonOf(err) == cluster.Denied
+	return cluster.IsQuotaOrAddressTaken(err) && cluster.ReasonOf(err) == cluster.Denied
 }
 
 // portOwnersOf returns the Services that have the address or port of a refused one, as far as the user may list them.
 func portOwnersOf(ctx context.Context, s *session.Access, change *decide.Change, refusal error) observe.LiveObjects {
-	if !cluster.IsTaken(refusal) || exceedsQuota(refusal) {
+	if !cluster.IsQuotaOrAddressTaken(refusal) || exceedsQuota(refusal) {
 		return nil // The refusal is not about a port or an address.
 	}
 

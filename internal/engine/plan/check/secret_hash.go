@@ -34,7 +34,7 @@ func keySecretHashes(p preview.Preview, changes []*decide.Change, pointer string
 			next = former
 		case p.Baseline.Record == nil && object.RollsOut(change.Object.Object):
 			// Without a record, the plan cannot show that a masked value changes, so it announces the restart.
-			restarting = append(restarting, notice.Restarts(change.ID)...)
+			restarting = append(restarting, notice.RestartForHiddenSecrets(change.ID)...)
 		}
 
 		// Change a copy, and leave the rendered object as it is.

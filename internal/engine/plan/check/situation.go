@@ -53,7 +53,7 @@ func (c ComponentFacts) Situation(
 		}
 
 		// The annotation is not reliable, as when a controller has overwritten it.
-		if record.KeepsDigest(access, change.Recorded, change.Live) {
+		if record.OnlyItemHasDigest(access, change.Recorded, change.Live) {
 			s.LiveDigest = record.AppliedDigest(access, change.Recorded, change.Live)
 		}
 

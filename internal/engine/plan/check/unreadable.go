@@ -28,7 +28,7 @@ func (x objectChecker) ifReadable(
 ) (notices []notice.Notice, _ error) {
 	err := x.unreadable[change.ID.GroupKind()]
 	if err == nil {
-		err = observe.Within(ctx, x.access, change.Object.GroupVersionKind(), checkLimit,
+		err = observe.WithTimeLimit(ctx, x.access, change.Object.GroupVersionKind(), checkLimit,
 			func(ctx context.Context) (err error) {
 				notices, err = check(ctx, change)
 				return err
@@ -128,7 +128,7 @@ func undiscoveredKinds(ctx context.Context, s *session.Access, wants []*componen
 func readExternal(
 	ctx context.Context, s *session.Access, served object.Type, id object.ID,
 ) (live *unstructured.Unstructured, whyUnreadable string, err error) {
-	err = observe.Promptly(ctx, s, served.GVK, func(ctx context.Context) error {
+	err = observe.ReadWithTimeout(ctx, s, served.GVK, func(ctx context.Context) error {
 		live, err = s.Get(ctx, served, id)
 		return err
 	})

@@ -20,7 +20,7 @@ func (x objectChecker) convertVariables(ctx context.Context) {
 		case comes:
 			// The cluster does not have the new schema yet, so validate here, and correct the types that it
 			// refuses.
-			if refusal := stored.Refusal(newCRD, change.Object); refusal != nil {
+			if refusal := stored.ValidateValues(newCRD, change.Object); refusal != nil {
 				send.Convert(x.access, change, refusal.Error())
 			}
 		case x.unreadable[kind] == nil:

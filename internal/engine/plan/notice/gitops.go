@@ -285,7 +285,7 @@ func gitOpsNotices(prefix string, objects []handledObject) (notices []Notice) {
 			continue
 		}
 
-		head := " " + strings.TrimSuffix(rule.key+": "+rule.value, ": ") + "   on " + phrase.Shortened(keys)
+		head := " " + strings.TrimSuffix(rule.key+": "+rule.value, ": ") + "   on " + phrase.SortedList(keys)
 		advice := strings.Split(strings.ReplaceAll(rule.advice, "PREFIX", prefix), "\n")
 		lines := append([]string{head}, phrase.Indented(fieldIndent, advice)...)
 		notices = append(notices, noticeOf(topicGitOps, lines...)...)

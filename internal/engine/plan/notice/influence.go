@@ -66,9 +66,9 @@ func (i Influence) TooLate(c component.Component) fault.Warning {
 	return warning
 }
 
-// Brought says why templates that fail at present can succeed later: other components of the run bring what they ask
+// WhyFailureMayPass says why templates that fail at present can succeed later: other components of the run bring what they ask
 // for.
-func Brought(causes []Cause) string {
+func WhyFailureMayPass(causes []Cause) string {
 	if len(causes) == 0 {
 		return "The cluster has changed since this failure."
 	}

@@ -49,5 +49,5 @@ func differencesOf(
 ) []Notice {
 	lines := display.ViewOf(s.OwnerLabels(), change).Differences(change.Live, predicted)
 	notices := noticeOf(about, blockOf(change.ID.String(), lines)...)
-	return append(notices, Restart(change, overview.RestartNone, predicted)...)
+	return append(notices, RestartCorrection(change, overview.RestartNone, predicted)...)
 }

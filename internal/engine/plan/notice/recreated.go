@@ -25,9 +25,9 @@ var (
 
 const leftByHelm = "it is a finished Helm hook without an owner, and the hook runs again"
 
-// Leftovers names the finished hooks that are replaced. An apply repeats that, because the approved plan may not have
+// ReplacedLeftoverHooks names the finished hooks that are replaced. An apply repeats that, because the approved plan may not have
 // known its objects.
-func Leftovers(changes []*decide.Change) (notices []Notice) {
+func ReplacedLeftoverHooks(changes []*decide.Change) (notices []Notice) {
 	for _, change := range changes {
 		if change.Leftover {
 			notices = append(notices, Recreated(change, decide.Situation{})...)

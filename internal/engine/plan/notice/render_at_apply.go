@@ -37,9 +37,9 @@ func UnservedAPIs(c component.Component, apis, objects []string) fault.Warning {
 	}
 }
 
-// LackAdvice says how to get past templates that fail without some API versions. If there are none, a lookup may be
+// MissingAPIAdvice says how to get past templates that fail without some API versions. If there are none, a lookup may be
 // the reason. mustRender means that the plan is a replacement or a takeover.
-func LackAdvice(c component.Component, apis []string, mustRender bool) string {
+func MissingAPIAdvice(c component.Component, apis []string, mustRender bool) string {
 	advice := "The templates look up objects. If they fail because one is missing, add the resource that creates it to depends_on."
 	var settings []string
 	if len(apis) > 0 {

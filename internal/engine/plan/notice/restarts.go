@@ -23,13 +23,15 @@ var (
 	}
 )
 
-// Restarts names a workload that restarts its pods although the plan cannot show why.
-func Restarts(id object.ID) []Notice { return []Notice{noticeOfPods(topicRestarts, id, "")} }
+// RestartForHiddenSecrets names a workload that restarts its pods although the plan cannot show why.
+func RestartForHiddenSecrets(id object.ID) []Notice {
+	return []Notice{noticeOfPods(topicRestarts, id, "")}
+}
 
-// Restart says whether a change restarts pods, unless the attribute "changes" says that already.
+// RestartCorrection says whether a change restarts pods, unless the attribute "changes" says that already.
 // It does not confirm a possible restart: a warning about one of nine workloads would read like the total.
 // predicted is the answer of the dry run, or nil if there is none.
-func Restart(change *decide.Change, announced overview.Restart, predicted *unstructured.Unstructured) []Notice {
+func RestartCorrection(change *decide.Change, announced overview.Restart, predicted *unstructured.Unstructured) []Notice {
 	// A workload that is scaled to zero has no pods to restart.
 	if predicted == nil || object.HasNoReplicas(change.Live.Object) {
 		return nil

@@ -25,7 +25,7 @@ func TestAWarningOnlyCorrectsTheAnnouncedRestart(t *testing.T) {
 		"a sure restart happens":         {overview.RestartSure, "new", nil},
 	} {
 		var got *topic
-		for _, n := range Restart(&decide.Change{Want: &component.Want{}, Live: workload("old")}, test.announced, workload(test.stored)) {
+		for _, n := range RestartCorrection(&decide.Change{Want: &component.Want{}, Live: workload("old")}, test.announced, workload(test.stored)) {
 			got = n.topic
 		}
 		if got != test.want {

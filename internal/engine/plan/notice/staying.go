@@ -20,9 +20,9 @@ var topicValuesStay = &topic{
 	closing: " The cluster or another tool keeps the values on the left. The values on the right, from the manifests, are not applied.",
 }
 
-// Staying lists the fields that keep their live values although the manifest has dropped them. It also
+// ValuesThatStay lists the fields that keep their live values although the manifest has dropped them. It also
 // says if a volume is larger than its manifest.
-func Staying(s *session.Access, change *decide.Change, found send.Prediction) []Notice {
+func ValuesThatStay(s *session.Access, change *decide.Change, found send.Prediction) []Notice {
 	staying := cmp.Or(found.Staying, fieldpath.NewSet())
 	if change.Recorded != nil && !staying.Empty() {
 		// With nodePort: 0, say, the API server has chosen the value. It is no surprise that it stays.

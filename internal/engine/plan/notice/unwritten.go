@@ -37,7 +37,7 @@ var (
 func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []Notice {
 	// The live object lacks the policy annotations of the manifest, which is no difference.
 	live := change.Live.DeepCopy()
-	observe.KeepPolicies(s, live.Object, change.Object.Object)
+	observe.CopyPolicyAnnotations(s, live.Object, change.Object.Object)
 	differing, asked := differingFields(ctx, s, change, live)
 	lines := display.ViewOf(s.OwnerLabels(), change).FieldDifferences(differing, live, asked)
 	return noticeOf(topicUnwritten, blockOf(change.ID.String(), lines)...)
@@ -99,7 +99,7 @@ func Awaited(id object.ID, why string) []Notice {
 	return noticeOf(topicAwaited, fmt.Sprintf(" %s: %s", id, why))
 }
 
-// Lost says why an object of somebody else is not ready, although the component has nothing to apply.
-func Lost(id object.ID, why string) []Notice {
+// AwaitedUnready says why an object of somebody else is not ready, although the component has nothing to apply.
+func AwaitedUnready(id object.ID, why string) []Notice {
 	return noticeOf(topicAwaitedUnready, fmt.Sprintf(" %s: %s", id, why))
 }

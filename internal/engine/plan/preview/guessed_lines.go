@@ -42,7 +42,7 @@ func (p Preview) editedObjects() func(key string) bool {
 		return func(string) bool { return false } // A create has no prior objects.
 	}
 
-	allEdited := !component.IsGood(prior.Status)
+	allEdited := !component.IsSuccessStatus(prior.Status)
 	edited := map[string]bool{}
 	for key, entry := range prior.Changes {
 		verb := overview.ParseEntry(entry).Verb

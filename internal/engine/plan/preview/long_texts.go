@@ -18,7 +18,7 @@ func (p Preview) LongTexts(objects map[string]string) fields.LongTexts {
 func (p Preview) textSources(objects map[string]string) fields.TextSources {
 	sources := fields.TextSources{
 		Objects:  map[string]*unstructured.Unstructured{},
-		IsSecret: p.Component.Hidden.Finds,
+		IsSecret: p.Component.Hidden.FindsSecret,
 	}
 	if p.Baseline.Prior != nil {
 		sources.Former = p.Baseline.Prior.Private.LongTexts

@@ -15,7 +15,7 @@ func inWaves(rendered *desired.Rendered) []*component.Want {
 	wants := slices.DeleteFunc(slices.Concat(rendered.Wants, rendered.Awaited), func(want *component.Want) bool {
 		return want.Hook != nil
 	})
-	for _, step := range rendered.Steps() {
+	for _, step := range rendered.HookSteps() {
 		wants = append(wants, step.Want)
 	}
 

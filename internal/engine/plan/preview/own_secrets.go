@@ -31,7 +31,7 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 			return want.Secrets.IsWriteOnly("/data") || want.Secrets.IsWriteOnly("/data/"+jsonvalue.Escape(key))
 		})
 
-		own.Texts.AddGuesses(redact.InSecret(data, names))
+		own.Texts.AddGuesses(redact.GuessInSecretData(data, names))
 		for _, value := range data {
 			text := string(value)
 			if strings.Contains(strings.TrimSpace(text), "\n") {
@@ -118,7 +118,7 @@ func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
 				if long[leaf] != "" && !strings.Contains(otherText, leaf) {
 					leaf = long[leaf]
 				}
-				for _, candidate := range redact.Candidates(leaf) {
+				for _, candidate := range redact.PossibleSecretValues(leaf) {
 					candidates[candidate] = true
 				}
 			}
@@ -134,7 +134,7 @@ func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
 		for _, key := range dataKeys[hash] {
 			hashes[hash] = true
 			// Not each value of a Secret is secret. A user name, for example, stays visible.
-			found = append(found, redact.InSecret(map[string][]byte{key: []byte(candidate)}, names)...)
+			found = append(found, redact.GuessInSecretData(map[string][]byte{key: []byte(candidate)}, names)...)
 		}
 	}
 	return found, hashes

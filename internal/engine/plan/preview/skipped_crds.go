@@ -29,10 +29,10 @@ func isSkippedCRD(c component.Component, rec *record.Record, planned Planned, it
 	return c.SkipCRDs && rec.MaySkip(item) && !inTemplates
 }
 
-// SkipCRDs returns prior state in which the [Preview.SkippedCRDs] are no part of the revision, so that they cause no
+// PriorWithoutSkippedCRDs returns prior state in which the [Preview.SkippedCRDs] are no part of the revision, so that they cause no
 // upgrade. It shows them as Helm has recorded them, because planned values must not depend on whether the user may
 // read them.
-func (p Preview) SkipCRDs() *record.Prior {
+func (p Preview) PriorWithoutSkippedCRDs() *record.Prior {
 	prior := *p.Baseline.Prior
 	prior.Objects = map[string]string{}
 	prior.Private.ManifestDigests = maps.Clone(prior.Private.ManifestDigests)

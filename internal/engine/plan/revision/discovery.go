@@ -34,7 +34,7 @@ func (pv Previewer) Current(
 		}
 		// The renderer has cached the manifests of Terraform's second plan, whose lookups may have missed the
 		// objects of a new kind. Written makes it repeat these lookups, and render again if an answer differs.
-		req.Release.Written = true
+		req.Release.ClusterMayHaveChanged = true
 		return pv.WithCapabilities(served).Preview(ctx, req)
 	}
 

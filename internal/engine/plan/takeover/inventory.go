@@ -129,7 +129,7 @@ func (h *helmHistory) owns(s *session.Access, want *component.Want, live *unstru
 		// Only a hook that has visibly failed enters the record, where it is marked to run again.
 		return want.Hook != nil && observe.IsFailedHelmHook(live)
 	}
-	return release.Of(live.GetAnnotations()) == h.String() || (want.Hook != nil && release.IsHook(live))
+	return release.NameInAnnotations(live.GetAnnotations()) == h.String() || (want.Hook != nil && release.IsHook(live))
 }
 
 // closestTo returns the manifest that agrees best with the live object, and the newest of several such ones. If

@@ -63,8 +63,10 @@ func (w Wave) String() string {
 
 func countObjects(n int) string { return phrase.Counted(n, "object", "objects") }
 
-// Entered reports a new phase of the component.
-func Entered(reason, note string) Event { return Event{Kind: KindPhase, Reason: reason, Note: note} }
+// EnteredPhase reports a new phase of the component.
+func EnteredPhase(reason, note string) Event {
+	return Event{Kind: KindPhase, Reason: reason, Note: note}
+}
 
 // Blocked reports that a deletion cannot start yet.
 func Blocked(reason, note string) Event {
@@ -105,7 +107,7 @@ func Pending(format string, args ...any) Event {
 
 // Unready reports the objects that are not ready yet to a log, each with its status. w is zero outside of waves.
 func Unready(w Wave, statuses []string) Event {
-	e := Event{Kind: KindWaiting, Line: fmt.Sprintf("waiting for %d: %s", len(statuses), phrase.Shortened(statuses))}
+	e := Event{Kind: KindWaiting, Line: fmt.Sprintf("waiting for %d: %s", len(statuses), phrase.SortedList(statuses))}
 	if w.Total > 0 {
 		e.Wave = w
 		e.Line = w.String() + ": " + e.Line
@@ -121,9 +123,9 @@ func Retrying(cause error) Event {
 
 // Deleting reports a stage of a deletion. orphaned are the objects that stay in the cluster.
 func Deleting(deleted, orphaned []string) Event {
-	line := fmt.Sprintf("deleting %d: %s", len(deleted), phrase.Shortened(deleted))
+	line := fmt.Sprintf("deleting %d: %s", len(deleted), phrase.SortedList(deleted))
 	if len(orphaned) > 0 {
-		line += fmt.Sprintf("; leaving %d: %s", len(orphaned), phrase.Shortened(orphaned))
+		line += fmt.Sprintf("; leaving %d: %s", len(orphaned), phrase.SortedList(orphaned))
 	}
 	return Event{Kind: KindDeleting, Line: line}
 }

@@ -18,7 +18,7 @@ func TestSinkMasksForEverySubscriber(t *testing.T) {
 	both := logged.With(func(_ context.Context, e Event) { notes = append(notes, e.Reason+": "+e.Note) })
 
 	both.Emit(t.Context(), Failed("ApplyFailed", fault.ComponentErrorf("hunter2 is invalid", "details"), time.Second))
-	both.Emit(t.Context(), Entered("Applying", "hunter2"))
+	both.Emit(t.Context(), EnteredPhase("Applying", "hunter2"))
 	logged.Emit(t.Context(), Waiting("for %s", "hunter2"))
 
 	want := [][]string{

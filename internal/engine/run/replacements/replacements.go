@@ -34,7 +34,7 @@ const (
 )
 
 // grace is how long the plan of a create waits for the plan of the instance that has its component or one of its
-// objects. After that, it assumes that the instance is tainted. If that plan comes later, it fails ([Tracker.Planned]).
+// objects. After that, it assumes that the instance is tainted. If that plan comes later, it fails ([Tracker.NotePlan]).
 const grace = time.Second
 
 // Tracker finds tainted instances, which are replaced in this run. Terraform reads a tainted
@@ -75,8 +75,8 @@ func NewTracker() *Tracker {
 	}
 }
 
-// Creating notes that Terraform has requested a create.
-func (t *Tracker) Creating() { t.created.Store(true) }
+// NoteCreateRequested notes that Terraform has requested a create.
+func (t *Tracker) NoteCreateRequested() { t.created.Store(true) }
 
 // HasCreated reports whether Terraform has requested a create, so that it is applying an approved plan. A
 // deletion that it plans now may be that of a deposed instance, which nobody approves.
@@ -92,11 +92,11 @@ func (t *Tracker) PlansCreate(component string) (twice bool) {
 	return twice
 }
 
-// Changes notes that a change of a component is planned.
-func (t *Tracker) Changes(component string) { t.unapplied.Store(component, true) }
+// NoteChangePlanned notes that a change of a component is planned.
+func (t *Tracker) NoteChangePlanned(component string) { t.unapplied.Store(component, true) }
 
-// Applies notes that Terraform applies the change of a component.
-func (t *Tracker) Applies(component string) { t.unapplied.Delete(component) }
+// NoteApplyStarted notes that Terraform applies the change of a component.
+func (t *Tracker) NoteApplyStarted(component string) { t.unapplied.Delete(component) }
 
 // IsUnapplied reports whether the apply of a component is still to come.
 func (t *Tracker) IsUnapplied(component string) bool {
@@ -104,9 +104,9 @@ func (t *Tracker) IsUnapplied(component string) bool {
 	return planned
 }
 
-// Refreshed notes that Terraform has read an instance. If it then plans neither an update nor a
+// NoteRefresh notes that Terraform has read an instance. If it then plans neither an update nor a
 // deletion, the instance is tainted, and a create will replace it.
-func (t *Tracker) Refreshed(instance Instance) {
+func (t *Tracker) NoteRefresh(instance Instance) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	// Without an ID, no plan could be matched with the instance. And a resource that has left the configuration is
@@ -116,11 +116,11 @@ func (t *Tracker) Refreshed(instance Instance) {
 	}
 }
 
-// Planned notes that an update or a deletion of an instance is planned, so that no create
+// NotePlan notes that an update or a deletion of an instance is planned, so that no create
 // replaces it. It reports whether a create was already planned as its replacement. Then two
 // resources have the same identity, and the plan must fail. During an apply, they are a deposed
 // instance and its successor, which is no contradiction.
-func (t *Tracker) Planned(instance Instance, deleted bool) (contradicts bool) {
+func (t *Tracker) NotePlan(instance Instance, deleted bool) (contradicts bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 

@@ -16,22 +16,22 @@ func TestIsReplaced(t *testing.T) {
 	}{
 		"an owner that was not read stays": {func(*Tracker) {}, false},
 		"an owner without an instance stays": {func(l *Tracker) {
-			l.Refreshed(Instance{Owner: "shop/web"})
+			l.NoteRefresh(Instance{Owner: "shop/web"})
 		}, false},
 		"an owner that was read, and of which nothing is planned, leaves": {func(l *Tracker) {
-			l.Refreshed(web)
+			l.NoteRefresh(web)
 		}, true},
 		"an owner of which something is planned stays": {func(l *Tracker) {
-			l.Refreshed(web)
-			l.Planned(web, false)
+			l.NoteRefresh(web)
+			l.NotePlan(web, false)
 		}, false},
 		"an owner that is read after its deletion was planned stays": {func(l *Tracker) {
-			l.Planned(web, false)
-			l.Refreshed(web)
+			l.NotePlan(web, false)
+			l.NoteRefresh(web)
 		}, false},
 		"an owner of which something else is planned leaves": {func(l *Tracker) {
-			l.Refreshed(web)
-			l.Planned(heir, false)
+			l.NoteRefresh(web)
+			l.NotePlan(heir, false)
 		}, true},
 	}
 	for name, test := range tests {
@@ -48,11 +48,11 @@ func TestIsReplaced(t *testing.T) {
 	}
 	t.Run("an owner of which something is planned a moment later stays", func(t *testing.T) {
 		l := NewTracker()
-		l.Refreshed(web)
+		l.NoteRefresh(web)
 		answer := make(chan bool)
 		go func() { answer <- l.IsReplaced(t.Context(), "shop/web") }()
-		l.Planned(heir, false)
-		if l.Planned(web, false) {
+		l.NotePlan(heir, false)
+		if l.NotePlan(web, false) {
 			t.Error("a create has counted on its replacement")
 		}
 		if <-answer {
@@ -61,15 +61,15 @@ func TestIsReplaced(t *testing.T) {
 	})
 	t.Run("a plan that comes too late contradicts the create", func(t *testing.T) {
 		l := NewTracker()
-		l.Refreshed(web)
-		l.Refreshed(heir)
+		l.NoteRefresh(web)
+		l.NoteRefresh(heir)
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
 		l.IsReplaced(ctx, "shop/web")
-		if l.Planned(heir, false) {
+		if l.NotePlan(heir, false) {
 			t.Error("one of two instances may be the one that is replaced")
 		}
-		if !l.Planned(web, false) {
+		if !l.NotePlan(web, false) {
 			t.Error("nobody is told that the component is not replaced")
 		}
 	})
@@ -87,7 +87,7 @@ func TestACreateOfAManagedComponentIsRefusedInAnyOrder(t *testing.T) {
 		for position := range 3 {
 			synctest.Test(t, func(t *testing.T) {
 				l, refused := NewTracker(), false
-				steps := []func(){func() { l.Refreshed(web) }, func() { refused = l.Planned(web, c.deleted) || refused }}
+				steps := []func(){func() { l.NoteRefresh(web) }, func() { refused = l.NotePlan(web, c.deleted) || refused }}
 				create := func() { refused = l.NoteExisting(t.Context(), web.Owner, c.consent) == Managed || refused }
 				for _, step := range slices.Insert(steps, position, create) {
 					step()
@@ -108,13 +108,13 @@ func TestACreateWithConsentWaitsForTheOtherInstance(t *testing.T) {
 		then func(l *Tracker)
 		want Disposition
 	}{
-		"deposed":          {func(l *Tracker) { l.Planned(web, true) }, Unclaimed},
-		"another resource": {func(l *Tracker) { l.Planned(web, false) }, Managed},
+		"deposed":          {func(l *Tracker) { l.NotePlan(web, true) }, Unclaimed},
+		"another resource": {func(l *Tracker) { l.NotePlan(web, false) }, Managed},
 		"tainted":          {func(*Tracker) {}, Replaced},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			l, answer := NewTracker(), make(chan Disposition)
-			l.Refreshed(web)
+			l.NoteRefresh(web)
 			go func() { answer <- l.NoteExisting(t.Context(), web.Owner, true) }()
 			synctest.Wait()
 			c.then(l)

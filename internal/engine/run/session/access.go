@@ -47,8 +47,8 @@ type Facts struct {
 	// Edited are the objects in which the last refresh has seen fields that an update may take over, such as those of
 	// kubectl edit. Its key is the owner ID of their component.
 	Edited Map[string, map[object.ID]*unstructured.Unstructured]
-	// Silent says when a request for a type last got no answer, as when its conversion webhook hangs.
-	Silent Map[schema.GroupVersionKind, time.Time]
+	// LastUnanswered says when a request for a type last got no answer, as when its conversion webhook hangs.
+	LastUnanswered Map[schema.GroupVersionKind, time.Time]
 }
 
 // Account is a service account.
@@ -90,7 +90,7 @@ func (s *Access) Connect(connection *cluster.Cluster) {
 // As returns an access that reads and writes objects as a service account. Records, events,
 // dependencies and safeguards still use the provider's own identity.
 func (s *Access) As(account Account) (*Access, error) {
-	connection, err := s.Cluster.As(account.User())
+	connection, err := s.Cluster.Impersonate(account.User())
 	if err != nil {
 		return nil, err
 	}

@@ -9,9 +9,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Reported splits a joined error into the problems that the user gets. Objects with the same title and advice share
+// ProblemsToReport splits a joined error into the problems that the user gets. Objects with the same title and advice share
 // one error. If they lack a permission, its advice ends with the commands that grant it.
-func Reported(err error) (problems []error) {
+func ProblemsToReport(err error) (problems []error) {
 	var ofObjects []*fault.ObjectError
 	for _, problem := range object.Problems(err) {
 		ofObject, ok := errors.AsType[*fault.ObjectError](problem)

@@ -42,7 +42,7 @@ func TestObjectsWithOneRemedyShareAnError(t *testing.T) {
 			err := errors.Join(test.problems...)
 			before := err.Error()
 			var got []string
-			for _, problem := range Reported(err) {
+			for _, problem := range ProblemsToReport(err) {
 				text, _, _ := strings.Cut(problem.Error(), "\n\nA resource can have only one")
 				got = append(got, text)
 			}

@@ -31,11 +31,11 @@ type Timing struct {
 
 // LeasePace says how a Lease is kept. It expires Duration after its last renewal, and the holder renews it every
 // Renewal. A process that waits for the Lease reads it again after each Look.
-type LeasePace struct{ Duration, Renewal, Look time.Duration }
+type LeasePace struct{ Duration, Renewal, PollInterval time.Duration }
 
 var defaultTiming = Timing{
 	Now:          time.Now,
-	Leases:       LeasePace{Duration: 15 * time.Second, Renewal: 5 * time.Second, Look: time.Second},
+	Leases:       LeasePace{Duration: 15 * time.Second, Renewal: 5 * time.Second, PollInterval: time.Second},
 	Outage:       2 * time.Minute,  // The restart of an API server takes about a minute.
 	TypesGrace:   30 * time.Second, // Some operators create their types after they are ready.
 	WebhookGrace: 2 * time.Minute,  // This covers the restart of a webhook's pods.

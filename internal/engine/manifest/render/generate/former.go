@@ -6,7 +6,7 @@ import (
 )
 
 // storedIdentity returns the identity under which the value of a call is stored. It tries the call's own, then the
-// one from [Session.Former], and then the same identity in a file that no longer exists. Without a match, it returns
+// one from [Session.MovedCalls], and then the same identity in a file that no longer exists. Without a match, it returns
 // the call's own. A value that is found under another identity stays stored there.
 func (s *Session) storedIdentity(identity string) string {
 	if _, ok := s.stored[identity]; ok {
@@ -41,14 +41,14 @@ func (s *Session) storedWhere(call string, matches func(identity string) bool) [
 	return found
 }
 
-// Former returns the identities that calls had in a previous version of the templates. New versions
+// MovedCalls returns the identities that calls had in a previous version of the templates. New versions
 // may generate the same password in another helper template. So a call without a value gets one
 // that no other call uses. Both must belong to the same place in the same file, with the same
 // function and arguments. There must be only one such call and one such value.
 //
 // The result is only known at the end of a rendering. If it is not nil, the caller must repeat the
 // rendering with it.
-func (s *Session) Former() map[string]string {
+func (s *Session) MovedCalls() map[string]string {
 	missedByResult := map[string][]string{}
 	for _, call := range s.missed {
 		missedByResult[resultPartOf(call)] = append(missedByResult[resultPartOf(call)], call)

@@ -21,7 +21,7 @@ type Source struct {
 	// Open is the expression that returns [Session.Helpers].
 	Open *parse.CommandNode
 	// WatchOnly is for templates that seem to generate nothing. All calls still reach the session, but without
-	// their identities, which slow down each include. So if [Session.Asked], the caller must start again without it.
+	// their identities, which slow down each include. So if [Session.NeededValues], the caller must start again without it.
 	WatchOnly bool
 }
 

@@ -30,7 +30,7 @@ type Session struct {
 	functions template.FuncMap
 	// files are the templates that exist.
 	files map[string]bool
-	// former maps the identity of a call that has moved to the identity of its stored value; see [Session.Former].
+	// former maps the identity of a call that has moved to the identity of its stored value; see [Session.MovedCalls].
 	former map[string]string
 	// used contains the identities of the stored values that calls have used. missed contains those
 	// of the calls without a stored value.
@@ -58,7 +58,7 @@ type frame struct {
 }
 
 // NewSession returns a session that uses stored values, and never changes them. now is the time for
-// new values. files are the paths of all templates. former is the result of [Session.Former] for
+// new values. files are the paths of all templates. former is the result of [Session.MovedCalls] for
 // the same templates.
 func NewSession(stored component.Generated, now time.Time, files []string, former map[string]string) *Session {
 	s := &Session{
@@ -97,12 +97,12 @@ func (s *Session) Values() component.Generated {
 	return all
 }
 
-// Drew reports whether a call has generated a new value. If none has, another rendering gives the
+// HasNewValues reports whether a call has generated a new value. If none has, another rendering gives the
 // same result.
-func (s *Session) Drew() bool { return len(s.newValues) > 0 }
+func (s *Session) HasNewValues() bool { return len(s.newValues) > 0 }
 
-// Asked reports whether a call has needed a value, stored or new.
-func (s *Session) Asked() bool { return len(s.newValues)+len(s.used) > 0 }
+// NeededValues reports whether a call has needed a value, stored or new.
+func (s *Session) NeededValues() bool { return len(s.newValues)+len(s.used) > 0 }
 
 // Helpers returns the functions that rewritten templates call, which keep them in the variable $_generated. functions
 // are the original template functions. rewrite is called for each argument of tpl.
@@ -214,7 +214,7 @@ func (s *Session) timeFor(name, site, place string, items []any) time.Time {
 // so computing it differently would make components lose their passwords.
 //
 // The part "result" says only where the file uses the value, and "call" also through which templates. So
-// [Session.Former] can recognise a call that has moved to another helper template.
+// [Session.MovedCalls] can recognise a call that has moved to another helper template.
 func (s *Session) nextIdentity(function, site string, items []any, arguments []any) string {
 	current := s.frames[len(s.frames)-1]
 	outer := current.outerSite

@@ -61,9 +61,9 @@ func (r *release) evaluateWithRetries(now time.Time) (*evaluation, error) {
 			r.templates = r.chart.generatingTemplates()
 		case err != nil:
 			return nil, r.templateError(r.originalError(err))
-		case e.sessionWithNewValues != nil && e.sessionWithNewValues.Former() != nil:
+		case e.sessionWithNewValues != nil && e.sessionWithNewValues.MovedCalls() != nil:
 			// A new version of the chart has moved a call, such as that for a password. Repeat with its stored value.
-			r.formerIdentities = e.sessionWithNewValues.Former()
+			r.formerIdentities = e.sessionWithNewValues.MovedCalls()
 		default:
 			return e, nil
 		}
@@ -112,10 +112,10 @@ func (r *release) evaluate(now time.Time) (*evaluation, error) {
 	for name, text := range texts {
 		e.output[name] = unique.Make(text)
 	}
-	e.probeInterfered = seen.Repeat
+	e.probeInterfered = seen.Interfered
 	e.observed.askedAPIs = component.AskedAPIs{Names: seen.Names, All: seen.All}
-	e.observed.usesGenerated = session.Asked()
-	if session.Drew() {
+	e.observed.usesGenerated = session.NeededValues()
+	if session.HasNewValues() {
 		e.sessionWithNewValues = session
 	}
 	return e, err

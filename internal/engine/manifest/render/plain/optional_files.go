@@ -139,9 +139,9 @@ func manifestsInJSON(text []byte) []byte {
 	}
 }
 
-// Unlisted returns notes about optional manifests beside a kustomization file that was generated for an
+// NotesOnUnlisted returns notes about optional manifests beside a kustomization file that was generated for an
 // included folder of templates. That file only lists .yaml and .yml files.
-func Unlisted(in spec.Input, src tree.Tree, kustomization string) (notes []string) {
+func NotesOnUnlisted(in spec.Input, src tree.Tree, kustomization string) (notes []string) {
 	if src.Evaluated == nil || tree.Exists(src.Source, src.Evaluated.Source(kustomization)) {
 		return nil
 	}

@@ -17,9 +17,9 @@ var (
 	manifestLine = regexp.MustCompile(`(?m)^\x{FEFF}?\{?apiVersion:`)
 )
 
-// SkippedTemplates returns a note for each manifest such as web.yaml.tpl in a folder of plain YAML that lacks
+// NotesOnSkippedTemplates returns a note for each manifest such as web.yaml.tpl in a folder of plain YAML that lacks
 // the settings file. It takes the whole source, because the selection of files can leave such files out.
-func SkippedTemplates(src tree.Tree) (notes []string) {
+func NotesOnSkippedTemplates(src tree.Tree) (notes []string) {
 	// Only a folder of plain YAML chooses its files by their endings.
 	if src.Inline || src.IsFile() || src.IsChart() || tree.KustomizationFile(src.FS, src.Root()) != "" {
 		return nil

@@ -164,7 +164,7 @@ func (g *group) listFiles() error {
 	if err != nil {
 		return err
 	}
-	g.files = slices.DeleteFunc(names, func(name string) bool { return isInside(name, g.in.Foreign) })
+	g.files = slices.DeleteFunc(names, func(name string) bool { return isInside(name, g.in.RemoteBases) })
 	for _, name := range g.files {
 		g.readable[g.relativePath(name)] = name
 	}

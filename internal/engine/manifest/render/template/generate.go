@@ -11,7 +11,7 @@ import (
 
 // newSession returns the session that stores the results of random functions and of the clock, for all groups. It is
 // nil if neither their files nor their values seem to call such a function. former is nil, or the result of
-// [generate.Session.Former] for the same groups.
+// [generate.Session.MovedCalls] for the same groups.
 func newSession(in Input, groups []*group, former map[string]string) (*generate.Session, error) {
 	generates := false
 	var files []string

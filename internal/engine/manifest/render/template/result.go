@@ -98,7 +98,7 @@ func (r *Result) addOutside(in Input) error {
 
 	for _, name := range names {
 		// Groups skip the folder of remote bases, even if it lies inside their own.
-		if r.Covers(name) && !isInside(name, in.Foreign) {
+		if r.Covers(name) && !isInside(name, in.RemoteBases) {
 			continue
 		}
 		content, err := fs.ReadFile(in.FS, name)

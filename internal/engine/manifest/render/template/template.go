@@ -31,8 +31,8 @@ type Input struct {
 	// KustomizationFiles are the possible names of a kustomization file. An included folder without
 	// one gets a file with the first name.
 	KustomizationFiles []string
-	// Foreign is the folder of FS with a kustomization's remote bases. Their files are never templates.
-	Foreign string
+	// RemoteBases is the folder of FS with a kustomization's remote bases. Their files are never templates.
+	RemoteBases string
 
 	// Values are the values of the user.
 	Values          map[string]any
@@ -82,7 +82,7 @@ func Evaluate(ctx context.Context, in Input) (*Result, error) {
 
 	result, err := evaluateGroups(ctx, in, groups, session)
 	if session != nil && err == nil {
-		if former := session.Former(); former != nil {
+		if former := session.MovedCalls(); former != nil {
 			// A call has moved, for example into another helper template, and so has missed its stored password. That
 			// only shows at the end of an evaluation. Evaluate again, so that the call gets the password.
 			if session, err = newSession(in, groups, former); err != nil {

@@ -23,8 +23,8 @@ type Result struct {
 	// Names are the arguments of Has. All means that the whole list counts.
 	Names []string
 	All   bool
-	// Repeat means that the probe may have changed the output or the error, so the caller must evaluate without it.
-	Repeat bool
+	// Interfered means that the probe may have changed the output or the error, so the caller must evaluate without it.
+	Interfered bool
 }
 
 // Probe holds the [Result] of one evaluation. It is a channel because deepCopy would duplicate what a pointer
@@ -61,11 +61,11 @@ func NoteName(p Probe, api string) {
 func NoteAll(p Probe) { p.result().All = true }
 
 // Format notes that a template prints the wrapper.
-func (p Probe) Format(fmt.State, rune) { p.result().Repeat = true }
+func (p Probe) Format(fmt.State, rune) { p.result().Interfered = true }
 
 // MarshalText notes that a template encodes the wrapper as JSON, YAML or TOML.
 func (p Probe) MarshalText() ([]byte, error) {
-	p.result().Repeat = true
+	p.result().Interfered = true
 	return nil, nil
 }
 
@@ -74,9 +74,9 @@ func ResultOf(p Probe, failure error) Result {
 	r := *p.result()
 	// A rewritten call fails if a chart has put the list into a map of its own.
 	if failure != nil && strings.Contains(failure.Error(), "APIVersions") {
-		r.Repeat = true
+		r.Interfered = true
 	}
 	// An evaluation without a probe cannot tell which names count, so all do.
-	r.All = r.All || r.Repeat
+	r.All = r.All || r.Interfered
 	return r
 }

@@ -73,8 +73,8 @@ func TestARestrictedPasswordIsMaskedInsideAText(t *testing.T) {
 	in := secretly(t, map[string]string{
 		"templates/x.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: x},
   data: {url: "db://app:{{ .Values.password }}@db", type: {{ .Values.type }}, image: "postgres:16"}}`,
-		"values.schema.json": `{"properties":{"password":{"pattern":"^correct"},"type":{"enum":["postgres"]}}}`,
-	}, nil, map[string]any{"password": "correcthorsebattery", "type": "postgres"})
+		"values.schema.json": `{"properties":{"database":{"pattern":"^correct"},"password":{"pattern":"^correct"},"type":{"enum":["postgres"]}}}`,
+	}, nil, map[string]any{"database": "correcthorsebattery", "password": "correcthorsebattery", "type": "postgres"})
 
 	want := map[string][]string{"ConfigMap/x": {"/data/type", "/data/url"}}
 	if diff := cmp.Diff(want, found(mustRender(t, in))); diff != "" {

@@ -79,7 +79,7 @@ func On(s Situation) Action {
 		// A Job that has done its work and was deleted must not be created again.
 		return Keep
 	case s.DisownedForSuccessor && s.Ownership == component.Unowned:
-		// The data was left for this component, so not even the adoption policy never refuses it.
+		// The data was left for this component, so it is adopted even if the adoption policy is "never".
 		return Adopt
 	}
 
@@ -128,7 +128,7 @@ func onPatch(s Situation) Action {
 
 // replacesLeftover reports whether a hook that has to run deletes the finished Job or Pod that Helm has
 // left under its name. Adopting that would not run the hook. No other adoption deletes an object. The hook must
-// be one that is recreated for each run, and the adoption policy never forbids this like any adoption.
+// be one that is recreated for each run. The adoption policy "never" forbids this, as it forbids an adoption.
 func replacesLeftover(s Situation) bool {
 	return s.Leftover && s.Rerun && updatesByRecreating(s) && s.Policies.Adoption != component.AdoptNever
 }

@@ -5,8 +5,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// FixedReplicas returns the replicas of a manifest. fixed is false unless the component keeps its own workload at
-// that number. It does not for a hook, for an object that is written only once, or if the replicas are ignored.
+// FixedReplicas returns the replicas of a manifest. fixed says whether the component keeps the workload at that
+// number. It is false for a workload of others, for a hook, for one that is written only once, and for ignored replicas.
 func (c *Change) FixedReplicas() (replicas int64, fixed bool) {
 	isHook := c.Hook != nil
 	// UnlessExists is for an object that the templates omit once it exists.

@@ -10,8 +10,8 @@ import (
 )
 
 // RulesAfter predicts the rules of an object after its update. These are the fields that decide about the loss of
-// data, such as whenScaled of a StatefulSet. A plan cannot use a dry run for that: the answer could change before
-// Terraform plans again, and approve what nobody has seen.
+// data, such as whenScaled of a StatefulSet. A plan cannot use a dry run for that, because Terraform plans again
+// after the approval. A second dry run could give another answer, and so allow a loss that the user has not seen.
 func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
 	// The update policy decides which live values disappear if the manifest does not set them. With replace, all do.
 	// For ssa-override and ssa-merge, the snapshot has worked that out from the field managers.
@@ -25,8 +25,8 @@ func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
 		dropped = live.Merged
 	}
 
-	// Each step overrides the ones before: the live values that stay, those from before a stop or a patch,
-	// those of the manifest, and last the Retain of a stop.
+	// Begin with the live values that stay. The values from before a stop or a patch (live.Former) override them,
+	// and those of the manifest override both.
 	after := loss.Rules{}
 	for field, value := range live.Rules {
 		if !slices.Contains(dropped, field) || Ignores(want, field) {

@@ -116,6 +116,7 @@ func AwaitDependents(
 		return err
 	}
 
+	// A dependent with reconcile_policy = "Once" is not updated any more, so its record would keep the dependency.
 	return fault.ComponentErrorf(fmt.Sprintf("Component %s cannot be deleted yet", id),
 		"Other components depend on it: %s. Delete them first, or remove it from their dependencies. %s "+
 			`With reconcile_policy = "Once", also remove that argument. Nothing was deleted.`,

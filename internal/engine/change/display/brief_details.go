@@ -9,7 +9,8 @@ import (
 )
 
 // BriefDetails is [Details] without the changed fields, for a plan of many components. It keeps the lines that
-// the report finds nowhere else: what stays, how schemas and long texts change, and the hooks.
+// the program component-report finds nowhere else in a saved plan. These say which removed objects stay in the cluster,
+// how CRD schemas and long texts change, and which hooks run.
 func BriefDetails(c overview.Change) string {
 	var lines []string
 	for _, key := range c.Keys() {

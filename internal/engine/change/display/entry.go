@@ -9,8 +9,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// OnlyVersionLabels reports whether two texts of an object differ, and in nothing but its own version labels.
-// Those of a pod template restart pods.
+// OnlyVersionLabels reports whether two texts of an object differ only in its own version labels, such as
+// helm.sh/chart. The same labels in a pod template count as another change, because they restart the pods.
 func OnlyVersionLabels(before, after string) bool {
 	changes := fields.Compare(before, after, diff.Privacy{}, diff.Whole)
 	hasOtherChange := slices.ContainsFunc(changes, func(c diff.Change) bool {
@@ -21,8 +21,9 @@ func OnlyVersionLabels(before, after string) bool {
 	return len(changes) > 0 && !hasOtherChange
 }
 
-// EntryFields returns the changed fields of an object for its entry in the attribute "changes". Version labels
-// are left out, unless there is nothing else. Images come first if there is no room for all fields.
+// EntryFields returns the changed fields of an object for its entry in the attribute "changes". Version labels,
+// such as helm.sh/chart, change with every upgrade. So they are left out, unless there is nothing else. Images come
+// first if there is no room for all fields.
 func EntryFields(key, before, after string) string {
 	all := fields.Changed(before, after)
 	var names, images, others []string

@@ -71,8 +71,8 @@ func withheldLines(c diff.Change, places map[string]string, privacy diff.Privacy
 	return lines
 }
 
-// longValueLines is [valueLines], but gives each field of JSON on one line a line of its own. These have no
-// indentation, with which deeply nested JSON would grow without a limit.
+// longValueLines is [valueLines], but splits a text that is a single line of JSON, so that a diff can show the fields
+// that change. It does not indent the lines, because that would blow up deeply nested JSON.
 func longValueLines(value any) []string {
 	text, _ := value.(string)
 	text = strings.TrimSpace(text)

@@ -82,8 +82,9 @@ func apiServiceOf(gv schema.GroupVersion) object.ID {
 	}
 }
 
-// discover returns the deletable types that roots and patterns can have, and fails if one of their groups does not
-// answer. The exception is an API that the deletion itself may have stopped, after the first check had passed.
+// discover returns the deletable types of the API groups that a check has to list. Those follow from the roots, and
+// from the patterns of additional_managed_types. It fails if such a group does not answer, unless the component's own
+// deletions may have stopped its API server.
 func (g Safeguard) discover(
 	ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern,
 ) ([]object.Type, error) {
@@ -114,6 +115,8 @@ func (g Safeguard) discover(
 	defer done()
 	catalog := g.access.ProviderCluster().Catalog
 	types, err := catalog.DeletableTypes(ctx, selected)
+
+	// Deletions can precede the last check, and any check of a destroy that an earlier run has begun.
 	mayHaveStoppedAPI := g.checkpoint == lastCheck || g.resumed
 	if mayHaveStoppedAPI && cluster.IsUndiscovered(err) {
 		// The component may already have deleted the pods behind its own APIService, which then never answers again.

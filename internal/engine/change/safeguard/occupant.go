@@ -57,7 +57,7 @@ func (g Safeguard) occupantOf(
 	}
 
 	o.deployed, err = g.isDeployed(ctx, o)
-	known, mayBeByProduct := operators.ByProductOf(o.id)
+	byProduct, mayBeByProduct := operators.ByProductOf(o.id)
 
 	var nonControllers []string
 	for _, entry := range o.ManagedFields {
@@ -66,7 +66,7 @@ func (g Safeguard) occupantOf(
 			continue
 		}
 		o.writers = append(o.writers, entry.Manager)
-		// A patch does not make an object that of a component.
+		// A component that only patches an object has not created it, so its manager does not count as a tool.
 		_, isPatch := component.PatchOwner(entry.Manager)
 		if !isPatch && !g.access.Managers().IsController(entry) {
 			nonControllers = append(nonControllers, entry.Manager)
@@ -77,10 +77,10 @@ func (g Safeguard) occupantOf(
 	o.onlyControllersWrote = !o.deployed && len(o.writers) > 0 && len(nonControllers) == 0
 
 	// A by-product that somebody has edited, say with kubectl, is an object like any other.
-	edited := slices.ContainsFunc(nonControllers, func(manager string) bool { return manager != known.Manager })
-	ofOperator := slices.Contains(o.writers, known.Manager) && !edited
+	edited := slices.ContainsFunc(nonControllers, func(manager string) bool { return manager != byProduct.Manager })
+	ofOperator := slices.Contains(o.writers, byProduct.Manager) && !edited
 	if mayBeByProduct && ofOperator && !o.deployed {
-		o.byProduct = &known
+		o.byProduct = &byProduct
 	}
 	return o, err
 }

@@ -82,8 +82,8 @@ func (graph *ownerGraph) trace(o *occupant) fate {
 		inherited = min(inherited, graph.fateOfOwner(o, ref))
 	}
 
-	// The owners precede the object's own deletion timestamp. So a child of a deleted object still counts as
-	// following it once it is terminating.
+	// The case for the owners comes before that for the deletion timestamp. So the child of an object that the
+	// component deletes keeps the fate "follows" while it is terminating.
 	switch {
 	case o.own:
 		return follows

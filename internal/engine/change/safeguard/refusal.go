@@ -38,8 +38,9 @@ func (g Safeguard) refuse(ctx context.Context, results []scanResult) error {
 
 // unapproved returns the objects that the approved plan should have named, and has not.
 func (g Safeguard) unapproved(ctx context.Context, scan scanResult) []*occupant {
-	// Terraform passes the approved plan only to the deletion of a whole component. Nothing is taken along by a type
-	// that stays in the cluster. A Namespace or a CRD that the plan has not named stays, too.
+	// Only the deletion of a whole component learns what the approved plan has named. And a root takes nothing along
+	// unless it is deleted. A Namespace or a CRD counts as data, so it is deleted only if the plan has named it.
+	// The empty UID matches it by its name.
 	if !g.wholeComponent || scan.stays || !cluster.IsNamedLoss(ctx, scan.id, "") {
 		return nil
 	}

@@ -79,8 +79,8 @@ func (r rule) judge(in cascadeRoot, o *occupant) outcome {
 		return awaited
 
 	case o.byProduct != nil && o.byProduct.Sources == nil:
-		// An operator has created it at its start, as Argo CD does with the AppProject default. People can edit it
-		// through that operator, so it may have more than the defaults.
+		// An operator has created it at its start, and not for a source object, as Argo CD does with the AppProject
+		// "default". People can edit it through that operator, so it may have more than the defaults.
 		return namedLoss
 	case !in.isNamespace():
 		// No other instance of a type may be deleted. The remaining cases are about objects in a Namespace.
@@ -124,7 +124,8 @@ func (r rule) judgePVC(o *occupant, fate fate) outcome {
 		// The plan names it among the data of a StatefulSet or a custom resource.
 		return derived
 	case r.wholeComponent && followsUntracedOwners && !o.deployed:
-		// No other part of the plan names the PVC of a Job. The apply of a prune could not tell whether its plan has.
+		// No other part of the plan names the PVC of a Job, so the safeguard lists it. It blocks a prune, whose apply
+		// does not learn what the plan has listed. It also blocks if its labels show that a component has deployed it.
 		return namedLoss
 	}
 	return blocks

@@ -169,6 +169,7 @@ func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal)
 
 	// A custom resource can stay for its data, as in a replacement, and the next component takes it over. That is no
 	// reason to keep its operator, so it counts as deleted for the managed types. It still blocks its Namespace or CRD.
+	// So both maps are separate, or the second survey would take that resource and its children for deleted.
 	forManagedTypes := g
 	forManagedTypes.deleted = maps.Clone(g.deleted)
 	forManagedTypes.following = &session.Map[types.UID, bool]{}

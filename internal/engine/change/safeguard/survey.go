@@ -55,7 +55,7 @@ func (g Safeguard) survey(
 		return nil, err
 	}
 
-	// Each additional managed type becomes a root of its own.
+	// Each additional managed type becomes a root of its own. The type stays, but its instances lose their operator.
 	for _, served := range discovered {
 		if kind := served.GVK.GroupKind(); component.MatchesAny(patterns, kind) {
 			roots = append(slices.Clip(roots), cascadeRoot{

@@ -40,9 +40,12 @@ func (g Safeguard) withoutOperator(
 	results, _ := g.survey(ctx, roots, g.managedTypes)
 
 	for _, scan := range results {
+		// The instances that would block the deletion of their type are those that nothing deletes.
 		remaining := scan.byOutcome[blocks]
 		if !scan.isManagedType() {
-			remaining = append(remaining, scan.byOutcome[awaited]...) // The deletion does not wait for these.
+			// Terminating instances need the operator, too. A deletion waits for those of an additional managed
+			// type, but not for those of any other CRD that stays.
+			remaining = append(remaining, scan.byOutcome[awaited]...)
 		}
 		if len(remaining) == 0 {
 			continue
@@ -73,7 +76,8 @@ func (g Safeguard) abandonedCRDs(removals []*record.Removal, changes []*decide.C
 		return nil
 	}
 
-	// Collect all objects that stay, and pick the CRDs at the end. A patch that leaves has never owned its CRD.
+	// Collect all objects that stay, and pick the CRDs at the end. A removed patch does not count, because
+	// the component has only changed some fields of somebody else's CRD.
 	for _, removal := range removals {
 		if removal.Orphan && !removal.Item.IsPatch {
 			roots = append(roots, cascadeRoot{id: removal.Item.ID, stays: true})

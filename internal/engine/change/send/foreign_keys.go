@@ -33,8 +33,8 @@ func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []stri
 	// ForeignKeysOf needs the manifest without the additions, which WithoutIgnored would put in.
 	withoutAdditions := *change
 	withoutAdditions.Additions = nil
-	// The takeover of a Helm release names only the keys in the lists that it repairs. These are the contested ones,
-	// in which others have also changed what was applied.
+	// An adoption, as in the takeover of a Helm release, names only the keys in contested lists. In those, others have
+	// also changed what was applied, so the write resets them.
 	additions := slices.DeleteFunc(slices.Clone(change.Additions), func(a fields.Addition) bool {
 		return adoptsContent && !a.Contested
 	})
@@ -48,12 +48,13 @@ func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []stri
 		return nil, nil
 	}
 
-	// A key that disappears with the ignored fields is one that the user has left to others.
-	compared := jsonvalue.Without(change.Live.Object, change.Ignored)
+	// Do not name a kept key that ignore_fields covers. The live object has such a key, but loses it together with
+	// the ignored fields.
+	withoutIgnored := jsonvalue.Without(change.Live.Object, change.Ignored)
 	keys.Kept = fields.Filter(keys.Kept, func(path fieldpath.Path) bool {
-		_, exists := fields.At(change.Live.Object, path)
-		_, counts := fields.At(compared, path)
-		return counts || !exists // Others may have moved the item.
+		_, isInLive := fields.At(change.Live.Object, path)
+		_, isNotIgnored := fields.At(withoutIgnored, path)
+		return isNotIgnored || !isInLive // The live item can have another index, if others have moved it.
 	})
 
 	view := display.ViewOf(s.OwnerLabels(), change)
@@ -77,7 +78,7 @@ func nulledKeys(change *decide.Change, managed *fieldpath.Set) *fieldpath.Set {
 		}
 
 		// The item must have been applied before. Then look for a null between the item and the field.
-		// It counts only if the last applied manifest had nothing in that place.
+		// Templates also write null by accident, so it counts only if the last applied manifest had nothing there.
 		_, itemWasApplied := fields.At(applied, path[:item+1])
 		for end := item + 2; itemWasApplied && end <= len(path); end++ {
 			if value, has := fields.At(change.Object.Object, path[:end]); has && value == nil {

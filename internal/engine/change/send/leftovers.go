@@ -102,7 +102,8 @@ func leftoversOf(
 	// A field that leaves the manifest is removed even if a former tool, such as Helm, still manages it.
 	l.heldByOthers = l.heldByOthers.Difference(l.removableFromFormerTools(own.heldByFormerTools))
 
-	// Three kinds of fields are stale. First, those whose removal would take an emptied map with it.
+	// Three kinds of fields are stale. First, those in a map that the manifest has emptied, because the apply would
+	// remove the map together with them. Dropped fields need no entry here: mayOutliveApply has all of them.
 	l.stale = fields.Filter(l.takenOver, l.isInEmptiedMap)
 
 	// Second, the aliases from which the API server would restore a removed field.
@@ -232,8 +233,8 @@ func (l leftovers) lostEmptyValues(result *unstructured.Unstructured) *fieldpath
 	})
 }
 
-// emptyLists returns the empty lists in the maps of an object. If a list has keys, no manager has it as a
-// field. at is the path of the content.
+// emptyLists returns the empty lists in an object and in its nested maps. For a list with keys, such as env, a field
+// set has only the items, so it misses an empty one. at is the path of the content.
 func emptyLists(content map[string]any, at fieldpath.Path) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	for name, value := range content {

@@ -43,7 +43,9 @@ func explainMistakes(s *session.Access, change *decide.Change, refusal error) *f
 		return nil // The cluster publishes no schema for the kind.
 	}
 
-	manifest := change.AsPlanned().Object.Object // A patch sees the repeated items.
+	// A list item that repeats the one before it is not sent. The advice is a post_build patch, whose indexes have to
+	// count such items, so search the manifest that still has them. Shift converts a pointer to the sent object.
+	manifest := change.AsPlanned().Object.Object
 	found := fields.MistakesIn(manifest, emptyObject)
 	isRefused := func(field fields.Mistake) bool {
 		return cluster.RefusesField(message, change.Repeated.Shift(field.Pointer))

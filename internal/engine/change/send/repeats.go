@@ -51,8 +51,8 @@ func isSentByApply(change *decide.Change) bool {
 		change.Policies.Update != component.UpdateRecreate
 }
 
-// ignoresByIndex reports whether a pattern of ignore_fields counts the items of a list. Without the repeated
-// items, it would hide the changes of another one.
+// ignoresByIndex reports whether a pattern of ignore_fields selects an item of a list by its index. Such a list has
+// to keep its repeated items. Otherwise, the later items would move up, and the pattern would ignore the wrong one.
 func ignoresByIndex(patterns []string, list string) bool {
 	tokens := strings.Split(list, "/")
 	matches := func(part, token string) bool { return part == "*" || part == token }

@@ -30,7 +30,7 @@ type ResizedPVC struct {
 }
 
 // ResizedPVCs returns the PVCs of a StatefulSet that differ in size from their changed templates.
-// With the update policy recreate, none of them grows.
+// None of them grows with the update policy recreate, which only deletes and creates the StatefulSet itself.
 func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) ([]ResizedPVC, error) {
 	if change.ID.GroupKind() != object.StatefulSetKind {
 		return nil, nil

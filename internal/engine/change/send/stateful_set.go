@@ -65,7 +65,8 @@ func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 	update := asUpdate(s, change)
 	update.Object = Predecessor(update.Object, change.Live)
 
-	// Pods that are still terminating count, or whenScaled: Delete would take their PVCs.
+	// During a scale-down, there are more pods than replicas. If the manifest wants these pods again, do not hold
+	// them back, because whenScaled: Delete would delete their PVCs.
 	pods, _, _ := unstructured.NestedInt64(change.Live.Object, "status", "replicas")
 	live := max(replicasOf(change.Live.Object), pods)
 	if wantedReplicas(change) > live {

@@ -20,8 +20,10 @@ import (
 const successorManager = object.AnnotationPrefix + "/successor"
 
 // Successor returns the StatefulSet that replaces an updated one. It has the fields of others, too:
-// without the replicas of an autoscaler or the annotation of a restart, pods would stop. It also has the
-// UID and the field managers of the updated one.
+// without the replicas of an autoscaler or the annotation of a restart, pods would stop.
+//
+// The record stores the result, so it also has the UID and the field managers of the updated StatefulSet. The UID tells
+// a later run whether the live object is still the former one. The field managers are for [ReturnFields].
 func Successor(
 	s *session.Access, change *decide.Change, updated *unstructured.Unstructured,
 ) *unstructured.Unstructured {
@@ -36,6 +38,7 @@ func Successor(
 	object.DropServerFields(next)
 	s.OwnerLabels().SetDigest(next, change.Digest)
 	next.SetUID(updated.GetUID())
+	// The successor has no status, so there are no such fields to return.
 	isOfStatus := func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource == "status" }
 	next.SetManagedFields(slices.DeleteFunc(updated.GetManagedFields(), isOfStatus))
 	return next
@@ -63,8 +66,9 @@ func CreateSuccessor(
 		return created, err
 	}
 
-	// The request was not sent, because the StatefulSet would adopt surplus pods and delete their PVCs.
-	// No plan can name those PVCs while it is missing, so it is created with whenScaled: Retain.
+	// The request was not sent, because it would destroy data that the plan has not announced. The StatefulSet would
+	// adopt pods beyond its replicas, and delete their PVCs. A new plan cannot announce that while the StatefulSet
+	// does not exist, so create it with whenScaled: Retain.
 	loss.SetRetain(object.StatefulSetKind, obj.Object)
 	return creator.Create(ctx, served, obj, cluster.Persist)
 }

@@ -89,8 +89,8 @@ func adaptToRefusal(s *session.Access, change *decide.Change, refusal string) bo
 // conversionAttempts leaves room for a refusal by server-side apply, and then one by validation.
 const conversionAttempts = 3
 
-// Converting repeats the requests for a change if [adaptToRefusal] can end their refusal. The API server enforces a new
-// schema before it publishes it.
+// Converting repeats the requests for a change if [adaptToRefusal] can end their refusal. [ConvertBySchema] is not
+// enough, because the API server enforces a new schema before it publishes it.
 func Converting[T any](s *session.Access, change *decide.Change, requests func() (T, error)) (T, error) {
 	for attempt := 1; ; attempt++ {
 		result, err := requests()

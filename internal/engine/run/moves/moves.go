@@ -136,11 +136,12 @@ func (m *Tracker) Lose(at Object, by Loss) (gainer string) {
 	m.writeJournal(noteLoses, at, by)
 	m.readJournal()
 
+	// gainerOf needs this to recognize the gains of the plan that precedes terraform destroy.
 	m.passes.destroyed[by.Owner] = by.Destroyed
 	gainer = m.gainerOf(at, by.Owner)
 	if gainer == "" || !by.Destroyed {
-		// Nobody wants the object so far, or an update prunes it, which cannot leave it to the gainer any more.
-		// A later plan that adopts the object finds this loss, and fails.
+		// Nobody wants the object so far, or an update prunes it. Unlike a destroy, an update cannot tell its apply to
+		// leave the object to a gainer. A later plan that adopts the object finds this loss, and fails.
 		m.losses[at] = by
 	} else {
 		// The destroy orphans the object for its gainer, so tell the other processes that it is not lost after all.

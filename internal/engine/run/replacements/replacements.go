@@ -166,8 +166,9 @@ func (t *Tracker) NoteExisting(ctx context.Context, owner string, adoptsAlways b
 // The caller holds the lock.
 func (t *Tracker) dispositionOf(owner string) Disposition {
 	adoptsAlways, found := t.foundByCreate[owner]
-	// A planned deletion is either that of a resource with another address, or that of a deposed instance. Only
-	// adoption_policy = "Always" lets a create go on in both cases.
+	// A planned update shows that another resource manages the component. A planned deletion can be that of another
+	// resource, too, or that of a deposed instance. Nothing tells them apart, so the create needs
+	// adoption_policy = "Always" to take the component over.
 	belongsToOther := t.updated[owner] || (t.deleted[owner] && !adoptsAlways)
 
 	// The order matters if the state has two instances of the component, and only one has a plan. The create may still

@@ -30,7 +30,7 @@ type Timing struct {
 }
 
 // LeasePace says how a Lease is kept. It expires Duration after its last renewal, and the holder renews it every
-// Renewal. A process that waits for the Lease reads it again after each Look.
+// Renewal. A process that waits for the Lease reads it again after each PollInterval.
 type LeasePace struct{ Duration, Renewal, PollInterval time.Duration }
 
 var defaultTiming = Timing{

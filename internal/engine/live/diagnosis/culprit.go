@@ -42,13 +42,14 @@ var oneWord = regexp.MustCompile(`^[A-Z][A-Za-z]{2,63}$`)
 // reasonsOf returns a reason from each place where Kubernetes may give one, the most telling first. A place without a
 // reason has an empty entry, so that the indexes of two objects can be compared. The last is never empty.
 func reasonsOf(u Unready, f *Descendants) []string {
-	var trouble, warning, state string
+	var troubleOfPods, warningOfPods, stateOfPods string
 	for _, pod := range unreadyPods(f.PodsOf(u.UID)) {
-		trouble = cmp.Or(trouble, podTrouble(pod))
-		warning = cmp.Or(warning, f.lastWarning(pod.UID))
-		state = cmp.Or(state, podState(pod))
+		troubleOfPods = cmp.Or(troubleOfPods, podTrouble(pod))
+		warningOfPods = cmp.Or(warningOfPods, f.lastWarning(pod.UID))
+		stateOfPods = cmp.Or(stateOfPods, podState(pod))
 	}
 
+	// A phase such as Pending says more than "NotReady". For a failed object, "Failed" is used whatever its phase.
 	var phase string
 	fallback := "NotReady"
 	if u.Live == nil {
@@ -60,10 +61,10 @@ func reasonsOf(u Unready, f *Descendants) []string {
 	}
 
 	return []string{
-		trouble,
+		troubleOfPods,
 		conditionReason(u.Live, "True", "Failed", "Stalled", "ReplicaFailure", "Degraded"),
-		warning,
-		state,
+		warningOfPods,
+		stateOfPods,
 		conditionReason(u.Live, "False", "Ready", "Synced", "Available", "Established", "Accepted", "Programmed"),
 		f.lastWarning(u.UID),
 		phase,

@@ -197,8 +197,9 @@ func (f *Descendants) isBelowAny(uid types.UID, ancestors map[types.UID]bool) bo
 	return false
 }
 
-// EventLines returns the latest warnings about an object and its descendants, except those that the
-// known lines already contain. Events with the same cause all count, such as those of two probes.
+// EventLines returns the latest warnings about an object and its descendants. It leaves out an event whose cause is
+// already in the known lines. It prints each message once, but keeps different messages with the same cause, as when
+// two probes get "connection refused".
 func (f *Descendants) EventLines(uid types.UID, now time.Time, known []string) []string {
 	var lines []string
 	knownText := strings.Join(known, "\n")

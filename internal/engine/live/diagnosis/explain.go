@@ -52,9 +52,8 @@ type Explanation struct {
 // each object, the state of its containers, their last log lines, and recent warning
 // events. They also say which permissions are missing for that.
 //
-// The provider explains a failed wait only afterwards. It then reads the pods and events of the
-// namespace, and once each kind that owns any of them. So it can explain objects of any kind, and
-// reads nothing while everything works. The exceptions are in package wait.
+// It finds the pods through their owner references, so it can explain objects of any kind. For that, it lists the pods
+// and events of each namespace, and once each kind that owns pods there.
 func Explain(ctx context.Context, s *session.Access, unready []Unready) Explanation {
 	ctx, cancel := context.WithTimeout(ctx, ExplainTime)
 	defer cancel()

@@ -17,9 +17,9 @@ const (
 // lastLog returns the log of a container's previous or current run, or else that of the other one. It is
 // empty if there is none, or no permission to read it.
 //
-// The kubelet chooses the run by its own status, which can be ahead of the pod that was read. When a container
-// crashes again, the kubelet removes the run before, which is then the previous one. Until it has updated its
-// status, both requests lead to the removed run.
+// The kubelet chooses the run by its own status, which can be ahead of the pod that was read. When a container crashes
+// a second time, the kubelet removes the first run with its log. Until the kubelet has updated its status, requests for
+// the current and for the previous log both lead to that removed run. So lastLog then tries again.
 func lastLog(ctx context.Context, preferPrevious bool, read func(previous bool) (string, error)) string {
 	for attempt := 1; ; attempt++ {
 		lost := 0

@@ -17,6 +17,7 @@ import (
 // binding mode WaitForFirstConsumer. Waiting for such a PVC before its pods exist would never end
 // (rules-waves.md, "Readiness"). Without permission to read the storage class, the events of the PVC tell.
 func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (bool, error) {
+	// The binding mode is a field of the storage class, so there is none to look up for a PVC that names no class.
 	name, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
 	if live.GroupVersionKind().GroupKind() != pvcKind || name == "" {
 		return false, nil
@@ -46,8 +47,9 @@ func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstru
 	return late, nil
 }
 
-// awaitsConsumer reports whether the events of a PVC say that it waits for a pod. It waits briefly for the first
-// event. If none comes, or the events cannot be read, nothing says that a volume will come, so the answer is true.
+// awaitsConsumer reports whether the events of a PVC say that it waits for a pod. It waits for the first event for up
+// to OperatorGrace, the time that a controller gets to react to a new object. If none comes, or the events cannot be
+// read, the answer is true, because a wait for the PVC's volume might never end.
 func awaitsConsumer(ctx context.Context, s *session.Access, pvc *unstructured.Unstructured, class string) bool {
 	ctx, cancel := context.WithTimeout(ctx, s.OperatorGrace)
 	defer cancel()

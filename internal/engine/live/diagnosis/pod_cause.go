@@ -16,6 +16,7 @@ import (
 func PodCause(pods []*corev1.Pod) string {
 	isNewest := func(types.UID) bool { return true }
 	for _, pod := range withoutReplaced(pods, isNewest) {
+		// A terminating pod is not expected to become ready, so its state is no cause.
 		if cause := causeOfPod(pod); cause != "" && pod.DeletionTimestamp == nil {
 			return fmt.Sprintf("pod %s: %s", podName(pod), cause)
 		}

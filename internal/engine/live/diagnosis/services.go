@@ -13,7 +13,7 @@ import (
 // the past tense, because a rollback may follow.
 func (f *Descendants) serviceLines(u Unready) (lines []string) {
 	if !f.knowsPods || u.Live == nil {
-		// Without the list of pods, every Service would look down.
+		// Without the list of pods, every Service would look down. A missing object has no template to select.
 		return nil
 	}
 
@@ -39,6 +39,8 @@ func (f *Descendants) serviceLines(u Unready) (lines []string) {
 			continue
 		}
 
+		// A route is the Service's selector with one target port. The selector alone ties the Service to the workload,
+		// even if the workload lacks a named port. But a pod only serves a named port if it declares that.
 		routes := traffic.RoutesOf(service.Object)
 		selects := slices.ContainsFunc(routes, func(route traffic.Route) bool { return route.AnyPort().Reaches(own...) })
 		serves := slices.ContainsFunc(routes, func(route traffic.Route) bool { return route.Reaches(ready...) })

@@ -16,7 +16,8 @@ const StateRejected = "Rejected"
 
 // Rejections returns why the API server has refused objects of the last apply, by their keys, with secrets masked.
 func (s *Snapshot) Rejections() map[string]string {
-	// While another run is at work, the rejections are outdated. The phase is Ready after a rollback.
+	// While another run is at work, the rejections are outdated. So are those of a deleted component, whose snapshot
+	// has the record from before the deletion. The phase is Ready after a rollback.
 	hasEnded := s.Record.Phase == record.Error || s.Record.Phase == record.Ready
 	if s.Result == Deleted || !hasEnded {
 		return nil

@@ -134,7 +134,9 @@ func groupsOf(
 	slices.SortStableFunc(objects, func(a, b Object) int { return positionOf(rec, a).compare(positionOf(rec, b)) })
 
 	var groups []Group
-	// The waves of the last apply include those that only wait, so the numbers are the same as in its messages.
+	// The record lists the apply-orders of the last apply, so that the waves have the same numbers as in its messages.
+	// The inventory would not show a wave whose objects the component only waits for. The loop adds any apply-order
+	// that the list lacks.
 	waves := rec.Waves
 	// orders has the apply-order of each group that is a wave, by the index of that group.
 	orders := map[int]int{}
@@ -205,11 +207,12 @@ func objectOf(
 	o := Object{ObjectReport: reported}
 	item := reported.Item
 
-	// The order matters. The readiness of an object only counts if it stays, and if the apply has written it.
-	// A rejected object is unwritten, too, but has more to say.
+	// The order matters. The readiness of an object only counts if it stays, and if the apply has written it. A
+	// rejected object is unwritten, too, but its state says why.
 	switch {
 	case reported.Phase != health.PhaseAwaited && isToBeDeleted(rec, item):
-		// An object of others leaves the component without being deleted. A terminating one keeps its reported state.
+		// A prune or a destroy removes the object, unless the component only waits for it. One that belongs to another
+		// owner leaves the component without being deleted. A terminating one keeps its reported state.
 		o.Done = o.Live == nil || item.OwnedByOthers
 		if o.Done {
 			o.State = "Removed"
@@ -225,6 +228,7 @@ func objectOf(
 		o.Message = ""
 		o.Scheduled = true
 	case rec.Phase != record.Ready && isUnwritten(item, reported, ownerLabels):
+		// The apply has not got to this object yet. Once the record is Ready, no write is outstanding.
 		o.State = "Scheduled"
 		o.Message = ""
 		o.Scheduled = true
@@ -251,8 +255,9 @@ func isUnwritten(item *record.Item, reported health.ObjectReport, ownerLabels co
 		return reported.Live == nil
 	}
 	if operators.CopiesAnnotationsToPods(item.ID.GroupKind()) && item.Digest != "" {
-		// The provider does not update the digest on such an object, because that would restart its pods. A problem is
-		// worth showing, but readiness may be that of the former revision.
+		// The provider never updates the digest on a Gateway, for example, because that would restart its pods. So
+		// after the first write, which gives the item a digest, the object does not tell whether it is written. If it
+		// is ready, that may be the former revision, so it counts as unwritten. Any other state is worth showing.
 		return reported.State == string(status.Ready)
 	}
 
@@ -265,7 +270,7 @@ func isUnwritten(item *record.Item, reported health.ObjectReport, ownerLabels co
 type lease int
 
 const (
-	// leaseUnknown means that the user may not read Leases.
+	// leaseUnknown means that the Lease cannot be read, as when the user lacks the permission.
 	leaseUnknown lease = iota
 	leaseAbsent
 	leaseHeld
@@ -291,7 +296,8 @@ func (s *Snapshot) judge(first *record.Record, leaseState lease) {
 		s.Result = Failed
 		s.Cause = "The run" + record.HeldBy(rec) + " has stopped without a result."
 	case unfinished && (leaseState != leaseAbsent || rec.Phase == record.Processing):
-		// A run holds the Lease, or nobody can tell. An apply also runs without one, if it lacks the permission.
+		// A run holds the Lease, or nobody can tell. The phase Processing counts even without a Lease, because an apply
+		// runs without one if it lacks the permission for Leases.
 		s.Result = Running
 	case unfinished || rec.Phase == record.Error:
 		// Without a Lease, an unfinished run has given up, for example the wait for a dependency.
@@ -302,7 +308,8 @@ func (s *Snapshot) judge(first *record.Record, leaseState lease) {
 		s.Result = Failed
 		s.Cause = rolledBack
 	case rec.Counts.Applies < first.Counts.Applies:
-		// The apply that was running at the beginning has put the former record back.
+		// An apply that was running when the watch began had already counted itself. It has put the former record back,
+		// with the lower count.
 		s.Result = Failed
 		s.Cause = "The apply has ended before it changed an object."
 	case slices.ContainsFunc(objects, s.endsWait):

@@ -18,8 +18,8 @@ func (r *reporter) reportOnAwaited(
 ) (ObjectReport, error) {
 	about := ObjectReport{Key: awaited.Key, Phase: PhaseAwaited}
 	item := awaited.Item()
-	// The record has no phase for this object. It counts as having been ready if the component is, or was before
-	// it got suspended.
+	// The record has no phase for this object. It counts as having been ready if the component is ready, or was ready
+	// once (Installed) and is suspended now.
 	suspendedAfterInstall := rec.Installed && rec.Reason == record.StatusSuspended
 	if rec.Phase == record.Ready || suspendedAfterInstall {
 		item.Phase = record.ItemReady
@@ -49,7 +49,8 @@ func (r *reporter) reportOnAwaited(
 		about.Health = r.healthOf(ctx, rec, item, live, result.State)
 	}
 
-	// The object only counts while it is not ready, and not for a stopped component, which does not wait for it either.
+	// An empty health does not count for the component. The component does not run this object, so only a problem of it
+	// counts. Even that does not count for a stopped component, which waits for no such object.
 	if about.Health.Good() || rec.Reason == component.StatusStopped {
 		about.Health = ""
 	}

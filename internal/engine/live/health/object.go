@@ -54,8 +54,9 @@ func wasReady(rec *record.Record, item *record.Item) bool {
 	case record.ItemReady:
 		return true
 	case record.Updating, record.Scheduled:
-		// The update has ended early. If the component was ready once, and an apply has written the object before
-		// (Planned), the object is no longer excused by that update.
+		// An update may make an object unready, but only while an apply is still going to finish it. After that, the
+		// object should be ready if the component was ready once (Installed), and an apply has written the object
+		// before (Planned).
 		return rec.Installed && gaveUp(rec) && item.Planned != ""
 	}
 	return false

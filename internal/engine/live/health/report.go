@@ -273,7 +273,8 @@ func (r *reporter) reportOn(
 	case err != nil:
 		return about, err
 	case live == nil && (item.MayBeAbsent() || leftover):
-		// An apply has purged the object, Kubernetes has deleted a finished Job, or a hook has been cleaned up.
+		// An apply has deleted the object because of its purge-order, Kubernetes has deleted a finished Job, or a hook
+		// has been cleaned up.
 		about.State = stateCompleted
 		about.Message = "it has completed and no longer exists"
 		about.Health = Completed
@@ -281,6 +282,7 @@ func (r *reporter) reportOn(
 	case live == nil:
 		about.State = stateMissing
 		about.Message = "it no longer exists"
+		// Planned is empty until an apply writes the object for the first time.
 		if item.Planned == "" {
 			about.Message = "it has not been applied yet"
 		}
@@ -302,6 +304,7 @@ func (r *reporter) reportOn(
 	about.State = string(result.State)
 	// Terraform stores the message in its state, so it must not contain a secret.
 	about.Message = r.access.Clean(result.Message)
+	// A leftover hook that is not ready keeps an empty health, which does not count for the component.
 	if !leftover || result.State == status.Ready {
 		about.Health = r.healthOf(ctx, rec, item, live, result.State)
 	}
@@ -313,7 +316,8 @@ func (r *reporter) find(
 	ctx context.Context, item *record.Item, owner component.Owner,
 ) (*unstructured.Unstructured, error) {
 	live := r.live[item.ID]
-	// Planned is empty until an apply gets to the object. Such objects were already read by name.
+	// Planned is empty until an apply gets to the object. In that case, readUnrecorded has already tried to read it by
+	// name.
 	if item.OwnedByOthers && live == nil && item.Planned != "" {
 		// The LIST lacks the object, because it has the label of another owner, or none.
 		return r.get(ctx, item)

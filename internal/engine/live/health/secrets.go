@@ -30,6 +30,7 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 		m.seen = map[string]bool{}
 	}
 
+	// Allow exempts a text from masking, even if a secret has the same value.
 	secrets.Allow(publicWords(rec)...)
 	// The record's inputs are not sensitive, but a value under a key such as "password" may be a secret all the same.
 	secrets.AddGuesses(redact.Credentials(map[string]any(rec.Inputs)))
@@ -54,7 +55,9 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 		}
 	}
 
-	names := slices.Collect(maps.Keys(rec.Keys()))
+	// SecretsIn guesses which values of a Secret are secret. It needs the objects' keys, because a value may merely be
+	// the name of one of them.
+	objectKeys := slices.Collect(maps.Keys(rec.Keys()))
 	for _, item := range rec.Inventory {
 		secrets.Allow(item.ID.Name, item.ID.Namespace)
 		obj := live[item.ID]
@@ -64,7 +67,7 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 		// An input such as "existingSecret" looks like a credential, but only names a Secret that the pods use.
 		secrets.DismissGuesses(object.SecretReferences(obj)...)
 		if m.isNew(obj) {
-			secrets.AddChoices(object.SecretsIn(obj, names))
+			secrets.AddChoices(object.SecretsIn(obj, objectKeys))
 		}
 	}
 

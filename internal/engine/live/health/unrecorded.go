@@ -12,9 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// readUnrecorded adds to all the objects that the record does not show as applied, which have no planned text. They may
-// exist nevertheless, because an apply only saves the record after each wave. The permission to read them may not exist
-// yet, so a forbidden object counts as missing.
+// readUnrecorded reads the objects that the record does not show as applied, because their field Planned is empty, and
+// adds them to the map all. They may exist nevertheless, because an apply only saves the record after each wave. The
+// permission to read them may not exist yet, so a forbidden object counts as missing.
 func readUnrecorded(
 	ctx context.Context, s *session.Access, all observe.LiveObjects, inventory []record.Item, owner component.Owner,
 ) error {

@@ -63,13 +63,15 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 	return namedRelease == "" || rec.TakesOver(namedRelease)
 }
 
-// WasOnlyLabelled reports whether a takeover has labelled an object of its release, and no apply has written it since.
-// That happens to the objects that leave the chart, and they return if the user goes back to the former chart.
-// live and rec may be nil.
+// WasOnlyLabelled reports whether the takeover of a Helm release has put the ownership labels on an object, and no
+// apply has written its content since. So Helm still manages its fields. That happens to an object that the release
+// has, but that the component's chart no longer renders. live and rec may be nil.
 func WasOnlyLabelled(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
 	if live == nil || rec == nil {
 		return false
 	}
+	// The object must have both Helm's annotation for a release with the component's name, and the component's owner
+	// ID.
 	namesRelease := live.GetAnnotations()[release.NameAnnotation] == rec.Name
 	if !namesRelease || s.OwnerLabels().OwnerOf(live).ID != rec.OwnerID {
 		return false

@@ -23,14 +23,15 @@ var annotators = []string{"kubectl-annotate", "kubectl-edit", "kubectl-patch"}
 func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, manifest map[string]string) *fieldpath.Set {
 	prefix := s.Options.AnnotationPrefix
 	protecting := fieldpath.NewSet()
-	explicit, _ := object.Annotation(manifest, prefix, "delete-policy")
+	manifestPolicyKey, _ := object.Annotation(manifest, prefix, "delete-policy")
 	for key, value := range live.GetAnnotations() {
 		policy := component.DeletePolicyOf(map[string]string{key: value}, prefix)
 		// The policy may keep the object in a destroy, in a prune, or in both.
 		protects := policy.Orphans(true) || policy.Orphans(false)
 		_, inManifest := manifest[key]
-		// The manifest's delete policy also wins over one that has the provider's other prefix.
-		overruled := explicit != "" && object.IsOurKey(key, prefix)
+		// The provider reads delete-policy under its own prefix, and under that of SAP's component-operator. If the
+		// manifest has it under either prefix, that also overrules a live annotation under the other.
+		overruled := manifestPolicyKey != "" && object.IsOurKey(key, prefix)
 		if protects && !inManifest && !overruled {
 			protecting.Insert(fieldpath.MakePathOrDie("metadata", "annotations", key))
 		}
@@ -50,8 +51,8 @@ func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, ma
 }
 
 // withoutPolicyManagers returns an object with the field managers of a live one, except those that have only set
-// [ManualDeletePolicies]. Such a manager stays permanently. If it counted as an edit, it would cost each plan a
-// rendering. Only the managers of the result are of use.
+// [ManualDeletePolicies]. No update removes such a manager. If it counted as an edit, every plan would render the
+// manifests to compare the object with them. The result may have nothing but managedFields.
 func withoutPolicyManagers(s *session.Access, live *unstructured.Unstructured) *unstructured.Unstructured {
 	manual := ManualDeletePolicies(s, live, nil)
 	if manual.Empty() {

@@ -26,7 +26,9 @@ func OwnershipOf(
 	liveOwner := s.OwnerLabels().OwnerOf(live)
 	_, namespace, name, ok := liveOwner.ParseID()
 	sameComponent := ok && namespace == c.Namespace && name == c.Name
-	// Most controllers copy labels to the objects that they create, so the label alone is not enough there.
+	// An object names its owner twice: with a hash in a label, and with the ID in an annotation. Most controllers copy
+	// labels to the objects that they create. So if an object has a controller, its label may be a copy, unless the
+	// annotation agrees.
 	mayBeCopy := liveOwner.Controller != "" && liveOwner.ID != owner.ID
 
 	// The order matters: an object that the component has applied stays its own when a controller becomes its owner.
@@ -45,7 +47,8 @@ func OwnershipOf(
 		return component.Unowned, nil
 	}
 
-	// The label names another owner. That does not count if its record is gone, or no longer lists the object.
+	// The label names another owner. That does not count if its record is gone, or no longer lists the object. After an
+	// error, listed is true.
 	listed, err := record.MayHaveInInventory(ctx, s, liveOwner, object.IDOf(live))
 	if listed {
 		return component.Foreign, err

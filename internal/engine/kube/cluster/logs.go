@@ -65,9 +65,9 @@ func ScanLog(data []byte, atEOF bool) (advance int, line []byte, err error) {
 	return advance, writtenByContainer(data[:advance]), err
 }
 
-// writtenByContainer returns a line of a log without its timestamp. It returns nil for the complaint of a kubelet
-// that has lost the log, which comes with status 200. Only a complaint has neither a timestamp nor a line break:
-// virtual nodes may ignore the request for timestamps.
+// writtenByContainer returns a line of a log without its timestamp. A kubelet that has lost the log answers with status
+// 200 and a complaint, for which the result is nil. The complaint has neither a timestamp nor a line break. A missing
+// timestamp alone does not identify it, because virtual nodes may ignore the request for timestamps.
 func writtenByContainer(line []byte) []byte {
 	stamp, text, _ := bytes.Cut(line, []byte(" "))
 	if _, err := time.Parse(time.RFC3339Nano, string(stamp)); err == nil {

@@ -85,7 +85,9 @@ func (s ownerScope) list(ctx context.Context, c *Cluster) (ownersByUID, error) {
 	switch {
 	case err != nil && ReasonOf(err) != NotServed:
 		return nil, err
-	case err != nil, !served.Namespaced && s.namespace != "": // An object in a namespace owns only objects in it.
+	case err != nil, !served.Namespaced && s.namespace != "":
+		// Either the kind is not served. Or it is cluster-scoped, while the custom resource whose PVCs are traced is
+		// in a namespace. That resource can only own objects in its namespace, so the chain cannot lead to it.
 		return ownersByUID{}, nil //nolint:nilerr // A kind that is not served has no objects.
 	}
 

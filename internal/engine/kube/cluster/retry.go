@@ -80,8 +80,8 @@ func (p RetryPolicy) limitFor(reason Reason) time.Duration {
 // UntilDeadline is the time of a [RetryPolicy] that ends only with the context.
 const UntilDeadline time.Duration = math.MaxInt64
 
-// Repeat repeats a request as long as its policy allows, and returns the last answer. It stops when
-// the context ends.
+// Repeat repeats a request as long as its policy allows, and returns the last answer. It stops when the context ends.
+// Unlike [retry], it does not limit the number of attempts, and pauses for at most a second.
 func Repeat[T any](ctx context.Context, retries RetryPolicy, request func() (T, error)) (T, error) {
 	pace := backoff()
 	pace.Steps = 1 << 20

@@ -18,8 +18,7 @@ func (c *Cluster) IsThrottled() bool {
 // and watches hide these answers, also from the errors of operations that run out of time.
 type throttle struct{ last atomic.Int64 }
 
-// throttleMemory is how long a rejection counts. Retries and watches pause for half a minute at
-// most.
+// throttleMemory is how long a rejection counts. It outlasts the usual pauses of retries and watches.
 const throttleMemory = time.Minute
 
 // watch observes the answers to all requests that use a configuration.

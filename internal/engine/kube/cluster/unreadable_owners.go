@@ -36,8 +36,9 @@ func SkipUnreadableOwners(ctx context.Context, skip bool) context.Context {
 func (e *UnreadableOwnersError) errorFor(ctx context.Context, id object.ID) error {
 	skip, _ := ctx.Value(skipOwnersKey{}).(bool)
 
-	// One broken operator must not stop the deletions of all other projects, which hardly own its objects. But a
-	// failure that may pass by itself, such as a timeout, counts for all of them.
+	// Suppose that the conversion webhook of KubeVirt is down. That must not stop the deletion of a cert-manager
+	// resource, which is unlikely to own objects of KubeVirt. But a failure that may pass by itself, such as a timeout,
+	// stops the deletion of any custom resource.
 	broken := IsConversionFailure(e.cause) || IsUndiscovered(e.cause)
 	ofOtherProject := domainOf(e.kind.Group) != domainOf(id.Group)
 	if skip || (broken && ofOtherProject) {

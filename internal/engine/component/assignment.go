@@ -48,7 +48,8 @@ func (a Assignment) DropsBackslash() bool {
 	// Remove the intended escapes, and look for a backslash that remains. The pairs are those of strings.NewReplacer.
 	escapes := []string{`\\`, "", `\,`, ""}
 	if strings.HasPrefix(strings.TrimPrefix(a.Value, `\`), "{") {
-		// Helm only reads a value as a list, such as {a,b}, if it begins with a brace.
+		// Helm only reads a value as a list, such as {a,b}, if it begins with a brace. A user who means the text writes
+		// \{a\,b\}, so that first brace may be escaped, too.
 		escapes = append(escapes, `\{`, "", `\}`, "")
 	}
 	return strings.Contains(strings.NewReplacer(escapes...).Replace(a.Value), `\`)

@@ -46,7 +46,7 @@ func (o *OwnSecrets) hidesWhole(text string) bool {
 	findsEachLine := len(lines) > 0 && !slices.ContainsFunc(lines, isMissed)
 	onlyRefreshKnows := o.Fields[text] && !findsEachLine
 
-	// The text may also repeat a value of several lines, or have a secret that is certain or reaches into another
-	// line.
+	// Single lines are also not enough if the text repeats a value of several lines, or if a secret spans lines. They
+	// are only enough for guessed secrets, which the user has not declared as sensitive.
 	return onlyRefreshKnows || o.Blocks.Finds(text) || !o.Texts.FindsOnlyGuessedLines(text)
 }

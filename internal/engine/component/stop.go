@@ -158,7 +158,8 @@ func (w *Want) SwitchAfterStart(before string) (field Switch, value any, setByMa
 
 	value, _ = object.DecodeValue([]byte(before))
 	if value != nil && field.isAnnotation() {
-		// An annotation is a string, even if it reads like a number.
+		// An annotation is a string, even if it reads like a number. Only "null" stays nil, because a stop notes that
+		// for an annotation which did not exist.
 		value = before
 	}
 	if value == field.Default {

@@ -19,8 +19,8 @@ var topicEditsKept = &topic{
 		"If the edit was a mistake, restore the former values in the cluster before you apply.",
 }
 
-// EditsKept names the masked fields that have drifted, and that templates render with their live values. Their
-// masks change as they do for a repair.
+// EditsKept names the secret fields that were edited in the cluster, and that the templates now render with the edited
+// values. The plan shows only a changed mask for them, which looks as if the apply reset the edit.
 func EditsKept(p preview.Preview, changes []*decide.Change) []Notice {
 	// A create has no drift, and without a lookup the templates cannot have seen an edit.
 	if p.Baseline.Prior == nil || !p.Desired.Rendered.LookedUp {

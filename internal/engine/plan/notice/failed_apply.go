@@ -25,7 +25,8 @@ func FailedApply(p preview.Preview) []Notice {
 	case wasRolledBack(rec):
 		lines = append(lines, " The provider has rolled back its changes.")
 	case rec.Phase == record.Error, rec.LastCause() != "":
-		// A plain failure: the title and the cause say it all.
+		// The phase or the history shows a failure, and no later operation has begun. The title and the cause say it
+		// all.
 	case isUnfinished(rec):
 		// Only the Lease could tell a killed apply from that of a colleague, and reading it would cost a request.
 		title = fmt.Sprintf("The previous apply of component %s has not finished", p.Component)

@@ -120,7 +120,8 @@ func sumUpLostFields(notices []Notice) (single, common []Notice) {
 		}
 	}
 
-	// An object keeps the fields that few others lose. It is left out if only its name would remain.
+	// An object keeps the fields that few others lose. It is left out if that removes lines, and leaves only the first
+	// one, which names the object.
 	for _, n := range notices {
 		own := slices.DeleteFunc(slices.Clone(n.lines), func(line string) bool {
 			return len(objects[lostFieldOf(n, line)]) >= many

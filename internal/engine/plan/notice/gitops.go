@@ -241,7 +241,8 @@ func deletedBy(
 }
 
 // handlingOfWrite says whether an apply creates an object or changes its content. It returns 0 for neither. differs
-// holds the adoptions that change their objects. Unwritten objects are ruled out first, because they can be missing.
+// holds the adoptions that change their objects. Objects that the apply does not write come first: an expired Job, say,
+// has no live object either, but is not created.
 func handlingOfWrite(change *decide.Change, differs map[string]bool) handling {
 	switch {
 	case change.Action == decide.Keep, change.IsOwnedByOthers(), change.KeepsContent():
@@ -249,7 +250,8 @@ func handlingOfWrite(change *decide.Change, differs map[string]bool) handling {
 	case change.Live == nil:
 		return created
 	case differs[change.ID.String()], change.Action == decide.Recreate, change.Drifted && change.Recorded != nil:
-		// Drifted also covers a changed manifest, because the state then differs from the plan.
+		// Drifted means that the state differs from the plan, so it also covers a changed manifest. It says nothing
+		// about an object that is new in the component, and so has no entry in the record.
 		return overwritten
 	}
 	return 0

@@ -10,8 +10,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// orphanedObjects returns a notice for each removal that has a reason to stay. reasons has them by key. A group can
-// stand for its CRDs only if all that leave stay for the same reason. So a sum never seems to include a deleted one.
+// orphanedObjects returns a notice for each removed object that stays in the cluster. reasons says why, by key.
+//
+// The notice of a CRD gets its API group, so that [sumUpOrphanedCRDs] can print "12 CRDs of example.com" instead. That
+// requires all removed CRDs of the group to stay for the same reason. Otherwise, that line could seem to include a
+// deleted one.
 func orphanedObjects(removals []*record.Removal, reasons map[string]string) (notices []Notice) {
 	reasonOfGroup := map[string]string{}
 	mixed := map[string]bool{}
@@ -47,7 +50,8 @@ func definedGroup(id object.ID) (group string) {
 }
 
 // sumUpOrphanedCRDs counts the CRDs that stay for the same reason. A line for each would push the lost data of a
-// destroy off the screen. A sum takes the place of its first CRD, because advice about volumes can end the list.
+// destroy off the screen. The count takes the place of its first CRD, and is not appended. The last notice can end with
+// the advice of [lostPasswords], which must stay last.
 func sumUpOrphanedCRDs(notices []Notice) (all, _ []Notice) {
 	groups := map[string][]string{}
 	summed := map[string]bool{}

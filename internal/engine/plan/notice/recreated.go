@@ -56,7 +56,8 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	case change.Immutable:
 		why = "an immutable field changes"
 	case s.LiveDigest == s.Digest && s.Drifted && !s.Respelled:
-		// The manifest is the one that was applied, so the difference comes from the cluster.
+		// The manifest is the one that was applied, so the difference comes from the cluster. Respelled is the
+		// exception: a variable has gone from, say, false to off, which changes a string but not the digest.
 		why = "it was changed outside Terraform"
 	case s.FailedJob:
 		why = "it failed"

@@ -27,6 +27,8 @@ func KeepsRunning(p preview.Preview) []Notice {
 	for _, want := range p.Desired.Rendered.Wants {
 		kind := want.ID.GroupKind()
 		_, stops := want.Switch() // Its kind has a field that stops it, such as the replicas.
+		// An autoscaler has no pods of its own. But a ScaledObject with the reconcile policy once or if-absent cannot
+		// be paused, so KEDA can scale its workload up again.
 		if object.IsAutoscaler(kind) && !want.Policies.Reconcile.WritesOnce() {
 			continue // It is paused if its workload is stopped.
 		}

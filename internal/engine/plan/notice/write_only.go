@@ -15,8 +15,9 @@ var topicWriteOnly = &topic{
 		"To plan them as changes, raise values_wo_revision.",
 }
 
-// WriteOnly names the fields that change behind a mask that stays. Such a mask follows only the revision, because
-// write-only values can differ between plan and apply. But a field such as a URL also depends on other inputs.
+// WriteOnly names the fields that derive from values_wo, and that change although the plan shows the same mask as
+// before. The version in such a mask is values_wo_revision, because write-only values can differ between plan and
+// apply. But a field such as a URL with a password also depends on other inputs.
 func WriteOnly(p preview.Preview) []Notice {
 	if p.Baseline.Prior == nil {
 		return nil // A create has no applied values to compare with.

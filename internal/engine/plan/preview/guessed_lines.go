@@ -58,6 +58,7 @@ func (p Preview) editedObjects() func(key string) bool {
 // a line that it prints may have an old password.
 func (p Preview) knowsFormerSecrets() bool {
 	if p.Baseline.IsCreate() {
+		// Without a prior state, the plan has no hashes of former values.
 		return false
 	}
 

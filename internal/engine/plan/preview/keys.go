@@ -26,9 +26,9 @@ func (p Preview) RenamedKeys() map[string]object.ID {
 
 		manifestID, stays := manifestIDs[id]
 		_, keyIsUsed := p.Planned.Objects[item.Key]
-		// An ID without a namespace can be that of a cluster-scoped object, or of one whose kind was never served. An
-		// object in the state has existed, so its scope is known. Without a namespace in the manifest, nothing
-		// depends on the scope.
+		// An ID without a namespace is ambiguous: the object is cluster-scoped, or the cluster has never served its
+		// kind, so that its scope is unknown. An object in the state has existed, which rules out the latter. If the
+		// manifest has no namespace either, the key is the same for both scopes.
 		knowsScope := id.Namespace != "" || p.Baseline.Prior.Objects[item.Key] != "" || manifestID.Namespace == ""
 		keyLacksNamespace := id.Namespace != "" && item.ID != item.Key
 		switch {

@@ -22,8 +22,8 @@ func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]st
 	defer e.reads.forget(id)
 	defer e.peers.Forecast.Withdraw(id.Key())
 
-	// Terraform actions that follow in this run may print the logs of pods, because the apply has learned which
-	// secrets to mask. That does not hold with suspend = true.
+	// Terraform actions that follow in this run may print the logs of pods, because the apply has learned which secrets
+	// to mask. With suspend = true, it applies nothing, so the running pods may have other secrets.
 	e.peers.Applied.Store(id.Key(), !p.Suspended)
 
 	// The API server attaches warnings to its responses, for example about a deprecated API version.

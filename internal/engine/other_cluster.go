@@ -30,12 +30,12 @@ func otherClusterError(
 }
 
 // inThisCluster returns the prior state that a plan or a deletion may use in the cluster with clusterID. Usually that
-// is prior itself, which is nil for a create. If the state is from another cluster, it fails, and the error ends with
-// outcome.
+// is prior itself, which is nil for a create. If the state is from another cluster, it fails, and the error contains
+// the sentence outcome.
 //
 // The exception is a run that replaces the cluster, with allow_cluster_change. Its plan had no connection for a
-// refresh, so that takes place now. refreshed says that the plan did have one, and has listed the objects of the
-// former cluster. The user has then approved something else.
+// refresh, so that takes place now. If refreshed is set, the plan did have a connection. The user has then approved
+// changes to the objects of the former cluster, so inThisCluster fails after all.
 func (e *Engine) inThisCluster(
 	ctx context.Context, id component.Identity, prior *record.Prior, clusterID string, refreshed bool, outcome string,
 ) (*record.Prior, []fault.Warning, error) {
@@ -50,7 +50,9 @@ func (e *Engine) inThisCluster(
 	if err != nil {
 		return nil, nil, err
 	}
-	current.Private.DataOwners = nil // The approved plan has not seen this data.
+	// DataOwners are the PVCs and other data that the refresh has found in this cluster. Plans announce losses from
+	// them, but the approved one has not seen them.
+	current.Private.DataOwners = nil
 	return &record.Prior{State: current.State, Private: current.Private}, current.Warnings, nil
 }
 
@@ -65,6 +67,7 @@ func (e *Engine) MayChangeCluster(ctx context.Context, clusterID string) bool {
 		return true
 	}
 
+	// An error, as from a cluster that does not answer, is no sign of another cluster.
 	now, err := e.access.ProviderCluster().ID(ctx)
 	return err == nil && now != clusterID
 }

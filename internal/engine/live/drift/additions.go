@@ -65,6 +65,8 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 		was, _ := fields.At(remaining, path)
 		is, _ := fields.At(live.Object, path)
 
+		// intact means that the live value still has all that was applied. A contested value has been edited, too, so
+		// an update repairs it.
 		entries, intact := fields.Additions(was, is)
 		addition := fields.Addition{Path: path.Copy(), Applied: applied, Entries: entries, Contested: !intact}
 		if !intact {

@@ -20,6 +20,8 @@ func (p *Projection) drifted(
 		return content, err
 	}
 
+	// The digest is empty if the object lacks our annotation, as when Helm has written it. That is no sign of another
+	// manifest.
 	digest := record.AppliedDigest(s, item, live)
 	if digest != "" && digest != item.Digest {
 		// A killed run has written another manifest than the record has. Its entries cannot be told from

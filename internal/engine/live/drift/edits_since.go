@@ -158,13 +158,14 @@ func (p *Projection) isOmittedSince(
 		return !isController || slices.ContainsFunc(written.GetManagedFields(), isSameEntry)
 	})
 	if fields.IsZero(value) {
-		// For false, "" and [], any write will do: a controller that only drops values leaves no other trace than
-		// its status. But an empty label is a label like any other, and is not omissible.
+		// A controller that only drops false, "" or [] leaves no trace but its write of the status. So any write of a
+		// controller explains the removal. IsOmissible excludes an empty label, which differs from a missing one.
 		return len(writers) > 0 && fields.IsOmissible(lastName(path[:len(path)-1]), value)
 	}
 
-	// For a 0, or a map of empty values, a controller must have written more than the status. The value gets its
-	// name, because some maps turn a feature on just by existing, such as "automated: {}" in Argo CD.
+	// For a 0, or a map of empty values, a controller must have written more than the status. Switches are maps that
+	// turn a feature on just by existing, such as "automated: {}" in Argo CD, so their removal is an edit. IsBlank
+	// recognises them by their key, so the value is wrapped in a map.
 	wroteObject := slices.ContainsFunc(writers, func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Subresource == ""
 	})

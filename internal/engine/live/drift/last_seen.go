@@ -70,6 +70,7 @@ func comparablePart(planned, live map[string]any, path []string) map[string]any 
 		isLabelsOrAnnotations := len(path) == 1 && (name == "labels" || name == "annotations")
 		separate := isMetadata || isLabelsOrAnnotations
 		has, isMap := value.(map[string]any)
+		// An empty map in the plan, such as "annotations: {}", is itself an applied field, so all its live keys stay.
 		if isMap && separate && len(asked) > 0 {
 			value = comparablePart(asked, has, append(path, name))
 		}

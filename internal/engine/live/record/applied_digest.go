@@ -35,7 +35,8 @@ func OnlyItemHasDigest(access *session.Access, item *Item, live *unstructured.Un
 		// The inventory lacks the object, so there is only the annotation.
 		return false
 	case operators.CopiesAnnotationsToPods(item.ID.GroupKind()):
-		// A new digest on a Gateway, for example, would restart its pods. So one that it has is never updated.
+		// The operator of a Gateway, for example, copies annotations into its pods, so a new digest would restart them.
+		// The provider therefore never updates a digest that such an object already has.
 		return digest != ""
 	case digest == item.Digest, !item.WasAppliedTo(access, live):
 		// Both say the same, or the item does not describe this object, which somebody may have recreated.

@@ -79,6 +79,7 @@ func (s *BackupStore) Load(ctx context.Context) (*Backup, error) {
 			// The namespace was copied during an update. A rollback would restore the original's objects.
 			return nil, nil
 		}
+		// The record is no copy, so this only sets its namespace.
 		backup.Record.moveTo(s.namespace)
 	}
 	return &backup, nil

@@ -82,9 +82,10 @@ func (p Prior) FingerprintJSON() ([]byte, error) {
 	private.Inventory = slices.Clone(private.Inventory)
 	for i := range private.Inventory {
 		item := &private.Inventory[i]
+		// Whether pods still need an object only decides when a plan with changes deletes it.
 		item.Unused = false
-		// The object of a finished hook or Job can vanish at any time. While the state still has it, that only
-		// matters to a plan that has changes anyway.
+		// The object of a finished hook or Job can vanish at any time, which sets Absent. While the state still has its
+		// JSON, only a plan with changes depends on that flag, so it is left out.
 		item.Absent = item.Absent && state.Objects[item.Key] == ""
 		item.LastSeen = LastSeen{}
 	}

@@ -17,8 +17,9 @@ import (
 func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 	prior := priorWithKeys(*b.Prior, keys)
 
-	// A changed digest begins a new revision, which the namespace alone must not. So the digest of the applied
-	// manifest becomes that of the same manifest with the new namespace. A digest of any other manifest stays.
+	// A plan begins a new revision if a manifest's digest differs from ManifestDigests. A namespace that was only added
+	// or dropped must not cause that. So a stored digest that matches the applied manifest is computed again with the
+	// new namespace. Any other digest stays.
 	updateDigest := func(digests map[string]string, id object.ID, text string) {
 		if digests[id.String()] == object.ShortDigest(text) {
 			digests[id.String()] = object.ShortDigest(inNamespace(text, id.Namespace))

@@ -26,7 +26,7 @@ func RejectionsIn(failure error) map[string]string {
 			continue
 		}
 
-		// Lines are the details that the answer announces.
+		// Lines are details that follow the answer in the error message.
 		text := answer.Text
 		if len(about.Lines) > 0 {
 			text += ": " + strings.Join(about.Lines, ", ")

@@ -29,9 +29,9 @@ func (r *Record) TakesOver(release string) bool {
 // the user may not read them.
 func (r *Record) MaySkip(item Item) bool {
 	isFromCRDFolder := TakingOver(r) && r.ReleaseCRDs[item.Key]
-	// Each apply gives its objects an entry in "changes".
+	// Changed is the object's entry in the attribute "changes", which only an apply sets.
 	neverApplied := item.Changed == ""
-	// That is the default in crds/. With another policy, the component may have to delete the object.
+	// The objects of crds/ are orphaned by default. With another policy, the component may have to delete the object.
 	staysInCluster := item.DeletePolicy == component.DeleteOrphan
 	return isFromCRDFolder && neverApplied && staysInCluster
 }

@@ -33,9 +33,9 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 		}
 	}
 
-	// The snapshot also says which fields the next update resets, such as a retention policy. That depends on
-	// whose fields it takes over. The order matters: an object that a takeover has labelled is no longer Helm's,
-	// even if that takeover is unfinished.
+	// The snapshot also says which fields the next update resets, such as a retention policy. That depends on whose
+	// fields it takes over. The order matters: once a takeover has labelled an object, it is the component's, even if
+	// that takeover is unfinished.
 	snapshot := loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID, Gone: true}}
 	switch {
 	case live == nil:
@@ -44,7 +44,8 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 		// The snapshot has the values that return when the patch is taken back.
 		snapshot, err = observe.PatchedSnapshotOf(r.in.Access, live, r.in.Owner, item.Undo)
 	case observe.WasOnlyLabelled(r.in.Access, live, r.in.Record):
-		// The object has left the chart in a takeover, so Helm still manages its fields.
+		// The object was in the Helm release, but not in the component's chart. The takeover has only added the
+		// ownership labels, so Helm still manages its fields.
 		snapshot = observe.SnapshotOf(r.in.Access, live, observe.AfterTakeover)
 	case record.TakingOver(r.in.Record):
 		// The next update adopts the object from its Helm release.

@@ -40,7 +40,8 @@ func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObj
 			manifest, _ := object.DecodeCanonical(item.Planned) // The comparison reports unreadable JSON.
 			deletable.Add(gitops.Object{Live: found, Manifest: manifest, TakesOver: takesOver})
 		case gitops.HoldsData(item.ID):
-			// An object that is created once only counts if it is a PVC or a Namespace. No update changes it.
+			// Of the objects that are created once, the warning only names those with data: PVCs and Namespaces. No
+			// update removes their annotations, so neither their manifest nor takesOver matters.
 			deletable.Add(gitops.Object{Live: found})
 		}
 	}

@@ -27,7 +27,8 @@ func (r *refresher) noteSecrets(live observe.LiveObjects) *redact.Redactor {
 		}
 	}
 
-	// In both searches, a plain word such as "postgres" only counts where it stands alone.
+	// Both redactors find a plain word such as "postgres" only where it stands alone. liveSecrets treats the values as
+	// guesses, because only then may [secretFields] hide single lines of a text instead of all of it.
 	liveSecrets := redact.New()
 	liveSecrets.AddGuesses(texts)
 	r.in.Access.Secrets.AddChoices(texts)

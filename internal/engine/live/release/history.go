@@ -65,9 +65,9 @@ func historyOf(list []unstructured.Unstructured) (*History, error) {
 	})
 	h.WasDeployed = newest.hasSucceeded(list[1:])
 
-	// Failed revisions before a deployed one can have left hooks behind. If the newest revision has not succeeded,
-	// the objects can still be those of earlier ones. That leaves one case without earlier revisions: the newest
-	// has succeeded but is superseded, because the Secret of its successor was deleted.
+	// Earlier revisions matter in two cases. If the newest is deployed, failed ones before it can have left hooks
+	// behind. If it has not succeeded, the objects can still be those of earlier ones. They do not matter if it has
+	// succeeded and is superseded, which means that somebody has deleted the Secret of its successor.
 	if newest.Deployed() || !h.WasDeployed {
 		h.addEarlier(list[1:])
 	}

@@ -109,7 +109,8 @@ func missingPaths(path string, whole, rest any) []string {
 			paths = append(paths, missingPaths(path+"."+name, value, keptFields[name])...)
 		}
 	case isList && len(items) > 0 && len(items) == len(keptItems):
-		// Pruning removes no single item. An empty list has the same length as a pruned one, so it is compared below.
+		// Pruning removes a whole list, or fields inside its items. An empty list is left to the next case, because its
+		// length does not tell whether it was removed.
 		for i := range items {
 			paths = append(paths, missingPaths(fmt.Sprintf("%s[%d]", path, i), items[i], keptItems[i])...)
 		}
@@ -135,7 +136,7 @@ func (s *schema) violations(ctx context.Context, obj map[string]any) []string {
 	errs := validation.ValidateCustomResource(nil, obj, s.values)
 	found := s.describe(append(errs, listtype.ValidateListSetsAndMaps(nil, s.structural, obj)...))
 	if len(found) > 0 || s.rules() == nil {
-		// CEL rules expect an object that fits the schema, and the schema may have none.
+		// Either the object does not fit the schema, which CEL rules rely on, or the schema has no such rules.
 		return found
 	}
 

@@ -114,9 +114,9 @@ func (a *componentAction) invoke(
 		err = operation(operator)
 	}
 
-	// Terraform prints the title of an action's error and its first line as one line, so that line stays empty.
 	if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok {
-		// Terraform prints the title of an action's error and its first line as one line.
+		// This error is a list of the objects that are not ready. Terraform prints the first line of an action's error
+		// right after its title, so an empty first line makes the list begin on a line of its own.
 		notReady.Lines = append([]string{""}, notReady.Lines...)
 	}
 	addError(&resp.Diagnostics, err)

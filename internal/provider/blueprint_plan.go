@@ -101,8 +101,9 @@ func (r *blueprintResource) planContent(
 		digest, warnings, err = e.CheckBlueprint(ctx, plan.blueprint(), options)
 	}
 
-	// If a create cannot use its cluster yet, the run may still create that cluster or grant the access. The
-	// blueprint is then checked again by an engine without a cluster. An update needs its connection.
+	// If a create cannot use its cluster yet, the run may still create that cluster or grant the access.
+	// engineForCreate then returns an engine without a cluster, which checks the blueprint again. Otherwise it returns
+	// nil. It is also called after a success, to note that the cluster was usable. An update needs its connection.
 	var offline *engine.Engine
 	var unusable []fault.Warning
 	if creates {
@@ -142,7 +143,8 @@ func (r *blueprintResource) planContent(
 }
 
 // readPrior returns the private state and the state of a blueprint. For a create, they are nil and empty.
-// It also tells the other plans of the run that this instance is planned, so that no create replaces it.
+// It also notes for the other plans of the run that this instance gets an update or a deletion. Without that note, a
+// create of the same blueprint would assume that the instance is tainted, and that it may replace it.
 func (r *blueprintResource) readPrior(
 	ctx context.Context, req resource.ModifyPlanRequest, diags *diag.Diagnostics,
 ) (*blueprint.Private, blueprintModel) {

@@ -105,8 +105,8 @@ func (r *blueprintResource) apply(
 	addWarnings(diags, warnings)
 	addError(diags, err)
 	if stored == nil {
-		// The new version has not become the current one. But if only the removal of old versions has failed,
-		// the state is stored in spite of the error.
+		// The new version has not become the current one, so the state stays as it is. An error alone does not prove
+		// that: the removal of old versions can fail afterwards, and the state must then get the new one.
 		return
 	}
 

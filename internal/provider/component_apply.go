@@ -33,7 +33,8 @@ type applyRequest struct {
 // together with an error. The next refresh finds the real ones.
 func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *diag.Diagnostics) *componentModel {
 	if req.state == nil {
-		// From now on, a deletion that Terraform plans may be that of a deposed instance, which nobody approves.
+		// With create_before_destroy, Terraform plans the deletion of the former instance again after this create. This
+		// note tells that plan that the apply is running, so that no user will see or approve it.
 		r.data.replacements.NoteCreateRequested()
 	}
 	// From now on, component_secret no longer expects an apply to create a missing value.
@@ -74,9 +75,11 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 	state := req.state
 	objectsUnknown := req.planned.Objects.IsUnknown()
 	result, err := e.Apply(ctx, plan, values.TextsIfAllKnown(req.planned.Objects))
+	// If the apply has failed before it began to write, the cluster is unchanged, and so is the state.
 	if result.Started {
-		// After a rollback, the state keeps the former arguments. So the next plan shows the failed change again,
-		// or is empty if the user reverts the configuration. Only an update is ever rolled back.
+		// After a rollback, the state keeps the former arguments. So the next plan shows the failed change again, or is
+		// empty if the user reverts the configuration. A create is never rolled back, so the test for nil is only a
+		// safeguard.
 		if !result.RolledBack || state == nil {
 			state = req.planned
 		}
@@ -136,12 +139,13 @@ func (m *componentModel) setUnknownTexts(applied *plan.Plan, former *componentMo
 // refuseOtherSource returns an error if the source is no longer the approved one. For example, somebody
 // has pushed to its branch, or to that of a remote kustomize base, since Terraform repeated the plan.
 func refuseOtherSource(c component.Component, approved component.Artifact, now *plan.Plan) error {
-	// A reference that can move, such as a branch or a tag, has a pin. Remote bases can move without one.
+	// The plan has a Pin if it has resolved a branch, a tag or a version range to one revision. Remote bases of a
+	// kustomization can move, too, but have no Pin.
 	sourceCanMove := now.Preview.Component.Pin != nil || c.AllowRemoteBases
 	// The digest is empty if the plan has left the artifact unknown, for example because of unknown values.
 	sourceWasPlanned := approved.Digest != ""
-	// An apply that changes no object does no harm with another source. Its plan may also have kept the artifact of
-	// the state, which can be older than the source.
+	// If the apply changes no object, another source does no harm. A comparison could even be wrong then: an empty plan
+	// keeps the artifact of the state, also after a new commit with the same objects.
 	if now.NothingToDo || !sourceCanMove || !sourceWasPlanned {
 		return nil
 	}

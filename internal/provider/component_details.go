@@ -53,11 +53,13 @@ func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 func (m *componentModel) setDetails(p preview.Preview, option string) string {
 	var knownTexts []string
 	planned := func(text string, known bool) types.String {
+		// While plan_details is unknown, any text can still change, because that option decides what plans show.
 		if known && option != "" {
 			return textOrNull(text)
 		}
 
-		// While variables are unknown, the title of an overview has neither counts nor a version, and says nothing.
+		// The first line of an overview usually has counts and versions. If none of them is known, only "Overview:"
+		// remains, which the warning leaves out.
 		text = strings.TrimPrefix(text, overview.Title+"\n")
 		if text != "" {
 			knownTexts = append(knownTexts, text)

@@ -34,7 +34,8 @@ var (
 // If these are only single values, the warning contains an estimate: the changes of a rendering with placeholders
 // in their place. A second warning may then name values without effect.
 //
-// reported are those of which an earlier apply has warned. prior and state are nil for a create.
+// reported has the values without effect that an earlier apply has already warned of. prior and state are nil for a
+// create.
 func (r *componentResource) unknownWarnings(
 	ctx context.Context, c component.Component, unknown []string, reported plan.ReportedUnusedValues,
 	prior *record.Prior, m componentModel, state *componentModel,
@@ -73,11 +74,13 @@ func (r *componentResource) unknownWarnings(
 		warning.Lines = append(warning.Lines, estimateLines(estimate)...)
 
 		if slices.ContainsFunc(guesses.Replaced, isMap) && !guesses.Secret {
-			// A whole map is unknown, and its placeholder has the keys of the former map. The configuration may no
-			// longer have those keys, so no warning may call them unused.
+			// A whole map is unknown, and its placeholder has the keys of the map in the state. The configuration may
+			// no longer have those keys, so no warning may call them unused. If a secret input is unknown, the map may
+			// just be sensitive_values. That does no harm, because the warning never names secret keys.
 			break
 		}
-		// The argument true says that the values change, because an unknown one may differ from that of the state.
+		// The estimate has two renderings with different placeholders, and the search needs only one. The argument true
+		// says that the values change, because an unknown one may differ from that of the state.
 		unused, _ := e.UnusedValues(ctx, &plan.Plan{Preview: estimate.Placeholders[0]}, true, reported)
 		return append([]fault.Warning{warning}, unused...)
 	}
@@ -135,7 +138,7 @@ func estimateLines(estimate *preview.Estimate) []string {
 	changes, complete := estimate.Lines()
 	lines := []string{"", " This is an estimate, rendered with placeholders for the unknown values. The apply can differ."}
 
-	// An estimate without changes has no fields, so that case comes first.
+	// The last two cases say how the changes are printed, so they only apply if there are any.
 	switch {
 	case len(changes) == 0:
 		lines = append(lines, " It shows no change.")

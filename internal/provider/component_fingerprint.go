@@ -14,7 +14,8 @@ import (
 func (r *componentResource) renewFingerprint(
 	ctx context.Context, e *engine.Engine, state componentModel, refreshed *engine.Refreshed,
 ) {
-	// A state from an import or a move has no source yet, and no state has values_wo.
+	// The fingerprint needs all arguments. A state from an import or a move has no source yet. And a state with
+	// values_wo_revision belongs to a component with values_wo, which Terraform never stores.
 	lacksArguments := state.Source.IsNull() || !state.ValuesWORevision.IsNull()
 	if r.data.destroying || lacksArguments {
 		return // A destroy renders nothing, so it needs no fingerprint.

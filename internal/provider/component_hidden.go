@@ -20,7 +20,8 @@ import (
 // Terraform does not tell a provider which values are sensitive. So in the ordinary arguments, a value counts as
 // secret if its key suggests that, as "password" does.
 func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
-	secrets := redact.New()
+	// These two only apply to this component, whereas c.secrets applies to all messages of the provider.
+	planSecrets := redact.New()
 	variables := redact.New()
 	var versions [][]any // the ordinary values of each model
 	for _, m := range models {
@@ -51,26 +52,28 @@ func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
 		// its place, so plans hide a field with such a variable when they compare it with the live one.
 		variables.AddGuesses(redact.CredentialVariables(ordinary))
 		versions = append(versions, ordinary)
-		for _, r := range []*redact.Redactor{secrets, c.secrets} {
+		for _, r := range []*redact.Redactor{planSecrets, c.secrets} {
 			r.AddGuesses(guessed)
 			// Every message prints these names, so they stay visible even if a password equals one of them.
 			r.Allow(m.Namespace.ValueString(), m.Name.ValueString())
 		}
 
-		// The objects mask the fields that derive from set_sensitive and sensitive_values. But the same text may
-		// have been in another field before, whose former value the plan would print.
-		secrets.AddInputChoices(append(inputs.Assigned(setSensitive), sensitive))
+		// The objects mask the fields that derive from set_sensitive and sensitive_values. But the same text may have
+		// been in another field before, whose former value the plan would print. Such a value can also be a plain word
+		// like "postgres", which AddInputChoices only hides where it stands alone.
+		planSecrets.AddInputChoices(append(inputs.Assigned(setSensitive), sensitive))
 	}
 
-	// If the user adds or removes a variable such as ${DB_PASSWORD}, the other side of the change can be the
-	// chart's default password. So the plan hides that field, too.
+	// With both a configuration and a state, there are two versions of the values to compare. If the user adds or
+	// removes a variable such as ${DB_PASSWORD}, the other side of the change can be the chart's default password. So
+	// the plan hides that field, too.
 	if len(versions) == 2 {
-		secrets.AddGuesses(redact.UnmatchedVariables(versions[0], versions[1]))
+		planSecrets.AddGuesses(redact.UnmatchedVariables(versions[0], versions[1]))
 	}
 
 	// plan_details = "fields" names the changed fields without their values. The option is empty while it is
 	// unknown, and may then turn out to be "fields".
 	option := c.settings.PlanDetails
 	hidesAllValues := option == config.DetailsOfFields || option == ""
-	return component.Hidden{Texts: secrets, Variables: variables, AllValues: hidesAllValues}
+	return component.Hidden{Texts: planSecrets, Variables: variables, AllValues: hidesAllValues}
 }

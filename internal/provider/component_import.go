@@ -111,32 +111,34 @@ func warnOfHelmRelease(ctx context.Context, state componentModel, private privat
 // but whose configuration has another cluster, namespace or name. That would replace the component, and delete the
 // objects of the release. Two common mistakes get an advice of their own.
 func refuseRenamedRelease(state, proposed componentModel, diags *diag.Diagnostics) {
-	id := state.identity()
+	// The first two errors suggest another import ID. It is that of the state, with another cluster or namespace.
+	suggestedID := state.identity()
 	// No apply has begun the takeover, so the user can still remove the release from the state and import it again.
 	stillHelmRelease := state.Status.ValueString() == record.StatusHelmRelease
 
 	// A moved block always leads to the main cluster, as does an import ID without a cluster. The status is null if no
-	// refresh has read the release.
+	// refresh has read the release. The next case does not allow that, because only a refresh finds the target
+	// namespace.
 	clusterName := proposed.Cluster.ValueString()
-	leavesMainCluster := id.Cluster == "" && clusterName != ""
+	leavesMainCluster := suggestedID.Cluster == "" && clusterName != ""
 	if leavesMainCluster && (stillHelmRelease || state.Status.IsNull()) {
-		id.Cluster = clusterName
+		suggestedID.Cluster = clusterName
 		diags.AddAttributeError(path.Root("cluster"), "The Helm release was looked up in the main cluster", fmt.Sprintf(
 			"The component sets cluster = %q, but the move or import names the release %s of the main cluster. %s\n"+
 				"If the component is already in the state, first remove it with terraform state rm. "+
 				"To take over the release of the main cluster, remove the cluster argument instead.",
-			clusterName, state.identity(), fault.NamedClusterAdvice(id.String())))
+			clusterName, state.identity(), fault.NamedClusterAdvice(suggestedID.String())))
 		return
 	}
 
 	// Flux can store a release in another namespace than its objects. The user has imported it with the first
 	// namespace, but has configured the second.
-	id.Namespace = state.TargetNamespace.ValueString()
-	if stillHelmRelease && id == proposed.identity() {
+	suggestedID.Namespace = state.TargetNamespace.ValueString()
+	if stillHelmRelease && suggestedID == proposed.identity() {
 		diags.AddAttributeError(path.Root("namespace"), "The import ID must have the component's namespace", fmt.Sprintf(
 			"The Helm release is stored in namespace %s, but its objects are in namespace %s. "+
 				"If the resource is already in the state, remove it with terraform state rm. Then import the release with this ID:\n  %s",
-			state.Namespace.ValueString(), id.Namespace, helmImportPrefix+id.String()))
+			state.Namespace.ValueString(), suggestedID.Namespace, helmImportPrefix+suggestedID.String()))
 		return
 	}
 

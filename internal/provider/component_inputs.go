@@ -20,10 +20,7 @@ import (
 )
 
 // isInput reports whether the component's record in the cluster stores an attribute or block, so that an import
-// can restore it. These are all arguments that are neither sensitive nor write-only, so new ones need no entry here.
-//
-// The engine keeps files from the configuration only if the plan masks nothing, because the files may
-// contain the masked values.
+// can restore it. These are the arguments that are neither sensitive nor write-only, so new ones need no entry here.
 func isInput(name string, s schema.Schema) bool {
 	// The import ID has the identity. set_sensitive is secret, although only its nested values are marked as
 	// sensitive. Credentials, such as repository_username, stay out of the cluster as well.
@@ -34,13 +31,15 @@ func isInput(name string, s schema.Schema) bool {
 
 	attribute, ok := s.Attributes[name]
 	if !ok {
+		// All blocks are stored. A name that is no block either is not in this version of the schema.
 		return s.Blocks[name] != nil
 	}
 	return !attribute.IsComputed() && !attribute.IsSensitive() && !attribute.IsWriteOnly()
 }
 
-// inputsOf returns the attributes and blocks that the record stores, so that an import can restore
-// them. It leaves out attributes that are not set or not known.
+// inputsOf returns the attributes and blocks that the record stores, so that an import can restore them. It leaves out
+// attributes that are not set or not known. The engine also drops files from the configuration if the plan masks
+// anything, because they may contain the masked values.
 func inputsOf(model any, s schema.Schema) map[string]any {
 	inputs := map[string]any{}
 	for name, value := range attributesOf(reflect.ValueOf(model)) {

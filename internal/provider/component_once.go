@@ -50,8 +50,9 @@ func (r *componentResource) isInstalledOnce(
 	}
 
 	prior := state.prior(readComponentPrivate(ctx, private, diags))
-	// With allow_cluster_change, the provider may now point to a new cluster, which needs an installation.
-	// Without a connection, the state decides. The plan reports that error later.
+	// With allow_cluster_change, the provider may now point to a new cluster, which needs an installation. If the
+	// connection fails, that cannot be checked, so an installed component counts as installed. The plan reports the
+	// error of the connection later.
 	e, err := r.data.engineOf(ctx, state.Cluster.ValueString())
 	return prior.Private.Installed && (err != nil || !e.MayReinstall(ctx, state.identity(), prior))
 }
@@ -147,8 +148,9 @@ func hideDrift(
 	refreshed.Warnings = nil
 }
 
-// revealDrift puts the drift that [hideDrift] has stored into a state, which may be nil. So the first
-// plan after the user has removed reconcile_policy = "Once" shows that drift.
+// revealDrift puts the drift that [hideDrift] has stored into a state, which may be nil. It matters right after the
+// user has removed reconcile_policy = "Once" from the configuration. The state still has the policy, so the refresh has
+// hidden the drift, but the plan must show it.
 func revealDrift(ctx context.Context, state *componentModel, private privateReader, diags *diag.Diagnostics) {
 	var drift hiddenDrift
 	if hasOncePolicy(state) && readPrivate(ctx, private, driftKey, &drift, diags) {

@@ -19,8 +19,9 @@ func (m *componentModel) keepPinnedVersion(ctx context.Context, state *component
 	if prior == nil || !m.Artifact.IsUnknown() {
 		return // No version is installed, or the plan knows the revision anyway.
 	}
-	// Another chart can spell the same version differently, as v1.2.3 for 1.2.3, so the source must be unchanged.
-	// The takeover of a Helm release is exempt: it always changes the source, which Helm does not record.
+	// If the user switches to another chart with the same version, its revision may be v1.2.3 instead of 1.2.3. So the
+	// source must be unchanged. The exception is a Helm release that is not taken over yet (Release). Helm does not
+	// record the source, so that of the state always differs.
 	if !m.Source.Equal(state.Source) && prior.Private.Release == nil {
 		return
 	}

@@ -128,9 +128,11 @@ func hideReleaseValues(ctx context.Context, release map[string]any, private priv
 	}
 }
 
-// addMovedValues merges two sets of values into the entry "values" of release. That entry has the values that a
-// refresh has read from the Helm release, without the secret ones. state has placeholders for those that a
-// moved block has brought from the helm_release. The values of the release take precedence.
+// addMovedValues adds the values that a moved block has brought from a helm_release to release["values"]. state has the
+// placeholders of these values.
+//
+// release has the arguments that a refresh has read from the Helm release, without the secret values. Its values take
+// precedence over the moved ones.
 func addMovedValues(
 	ctx context.Context, release map[string]any, state types.Dynamic, private privateReader, diags *diag.Diagnostics,
 ) {
@@ -151,8 +153,8 @@ func addMovedValues(
 }
 
 // revealReleaseValues replaces the placeholders in the values of planned, because the engine needs the real values.
-// planned is nil for a deletion, and state for a create. The result puts the placeholders back into planned, or
-// into a copy of it, before Terraform gets that model.
+// planned is nil for a deletion, and state for a create. It returns a function that puts the placeholders back. Call it
+// with the model that Terraform gets.
 func revealReleaseValues(
 	ctx context.Context, planned, state *componentModel, private privateReader, diags *diag.Diagnostics,
 ) func(*componentModel) {
@@ -175,7 +177,8 @@ func revealReleaseValues(
 				replacePlaceholders)
 	}
 
-	// If the user has not changed the values, they must still equal those of the state.
+	// If the user has not changed the values, the state gets the real ones, too. Otherwise, a comparison of the two
+	// models would find a change.
 	if state != nil && state.Values.Equal(given) {
 		state.Values = planned.Values
 	}

@@ -91,6 +91,7 @@ func (r *componentResource) replacementCheck(
 	}
 
 	e := r.engineFor(ctx, m, diags)
+	// Unknown inputs do not matter. They have left the planned artifact unknown, so the source is not checked.
 	c, _ := r.toComponent(ctx, m, types.DynamicNull(), diags)
 	if stored.Templates {
 		// The values are not stored. Empty ones are enough to select the same files as the plan has.

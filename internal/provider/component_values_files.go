@@ -23,7 +23,8 @@ func warnOfIgnoredLocalValues(ctx context.Context, config tfsdk.Config, diags *d
 	var names []string
 	for _, entry := range entries.Elements() {
 		name, _ := entry.(types.String)
-		names = append(names, name.ValueString()) // An unknown entry counts, with an empty name.
+		// An unknown entry stays in the list with an empty name, because only a list of one file gets the warning.
+		names = append(names, name.ValueString())
 	}
 
 	if warning := inputs.IgnoredLocalValues(names, os.DirFS(".")); warning != "" {

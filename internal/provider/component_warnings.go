@@ -80,8 +80,9 @@ func settingsWarning(c component.Component, unknown []string) fault.Warning {
 	}
 }
 
-// unresolvedWarning lists the objects that use variables whose values are known only at apply. These are variables
-// of post_build, and the names in exports, which the apply reads from live objects.
+// unresolvedWarning lists the objects that use variables whose values are known only at apply. Such a variable is
+// either in post_build.substitute, or is a key of the argument "export", whose value the apply reads from a live
+// object. exports are the unknown ones of the second kind.
 func unresolvedWarning(c component.Component, exports, objects []string) fault.Warning {
 	names := variableNames(c.Unresolved)
 	for _, name := range exports {

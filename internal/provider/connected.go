@@ -39,13 +39,13 @@ func (r *connected) engine(ctx context.Context, cluster string, diags *diag.Diag
 	return e
 }
 
-// engineOfKnown is like [connected.engine] for work that needs the cluster. If its options are known only at apply,
-// it reports that nothing can be "imported" or "deleted", which is the word in doing. It returns nil if diags
-// has any error.
-func (r *connected) engineOfKnown(ctx context.Context, cluster, doing string, diags *diag.Diagnostics) *engine.Engine {
+// engineOfKnown is like [connected.engine] for work that needs the cluster. It reports an error if the options of the
+// cluster are known only at apply. verb completes that message, as in "Nothing can be imported". It returns nil if
+// diags has any error.
+func (r *connected) engineOfKnown(ctx context.Context, cluster, verb string, diags *diag.Diagnostics) *engine.Engine {
 	e := r.engine(ctx, cluster, diags)
 	if e != nil && !r.data.isClusterKnown(cluster) {
-		r.data.addUnknownClusterError(diags, cluster, "Nothing can be "+doing)
+		r.data.addUnknownClusterError(diags, cluster, "Nothing can be "+verb)
 	}
 	if diags.HasError() {
 		return nil

@@ -78,6 +78,8 @@ func (p *componentProvider) Configure(
 		resp.Deferred = &provider.Deferred{Reason: provider.DeferredReasonProviderConfigUnknown}
 	}
 
+	// Hints are files in the user's cache. They tell later processes what Terraform's requests omit, such as that a
+	// create was killed.
 	shared := &providerData{
 		settings:     settings,
 		replacements: replacements.NewTracker(),
@@ -87,8 +89,8 @@ func (p *componentProvider) Configure(
 		secrets:      p.secrets,
 	}
 
-	// Objects can move from one component to another, unless everything is destroyed. The journal shares the planned
-	// moves with other processes of the provider.
+	// Only Terraform's command line tells whether the run is a destroy. In any other run, objects can move from one
+	// component to another. The journal shares the planned moves with other processes of the provider.
 	shared.destroying = hint.IsDestroying()
 	if !shared.destroying {
 		shared.moves = moves.New()

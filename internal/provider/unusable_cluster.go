@@ -26,13 +26,15 @@ import (
 func (c *providerData) engineForCreate(
 	ctx context.Context, clusterName, what string, err error,
 ) (*engine.Engine, []fault.Warning) {
+	// While the cluster's options are unknown, a plan succeeds without a connection, which proves nothing.
 	if err == nil && c.isClusterKnown(clusterName) {
 		// Terraform repeats this plan in another process. A hint, which is a file in the user's cache, tells that
 		// process that the cluster was usable.
 		c.hints.NoteClusterUsable(c.clusterKey(clusterName) + what)
 	}
-	// A plan that Terraform repeats keeps its error. It must not have fewer known values than the approved one, and
-	// its apply would fail anyway.
+	// A plan that Terraform repeats before the apply keeps its error. It must not have fewer known values than the
+	// approved one, and its apply would fail anyway. With a saved plan, every plan is a repeated one. Otherwise, the
+	// hint above shows it.
 	if err == nil || hint.IsApplyingSavedPlan() || c.hasPlannedCreate(clusterName, what) {
 		return nil, nil
 	}
@@ -67,6 +69,8 @@ func (c *providerData) hasPlannedCreate(clusterName, what string) bool {
 // clusterKey returns a text that identifies a cluster in hints. Its name is not enough, because other provider
 // configurations can use the same names for clusters and components. So the text includes the connection options.
 func (c *providerData) clusterKey(clusterName string) string {
+	// For the main cluster, block is empty. For another one, the main cluster's options still count, because the
+	// kubeconfig can be in a Secret there.
 	block := c.settings.Clusters[clusterName]
 	parts := []any{clusterName, block.Secret}
 	for _, to := range []cluster.Config{c.settings.Cluster, block.Config} {

@@ -232,8 +232,9 @@ func (b kubernetesBlock) config(getenv func(string) string) (cluster.Config, err
 	config := cluster.Config{Origins: map[string]string{}}
 	errs := []error{b.checkEmptyOptions(), b.selectKubeconfigs(&config, getenv)}
 
-	// Environment variables override a kubeconfig from the environment. If the block has a kubeconfig or in_cluster,
-	// they only fill in what that leaves open. So a stray KUBE_HOST cannot redirect the provider to another cluster.
+	// envTarget gets the values of environment variables. In config, they override a kubeconfig. If the block has a
+	// kubeconfig or in_cluster, they go to fallback instead, which only fills in what that leaves open. So a stray
+	// KUBE_HOST cannot redirect the provider to another cluster.
 	fallback := cluster.Config{}
 	envTarget := &config
 	if b.hasKubeconfig() || b.isTrue("in_cluster") {
@@ -276,8 +277,8 @@ func (b kubernetesBlock) selectKubeconfigs(config *cluster.Config, getenv func(s
 	envPath := getenv("KUBE_CONFIG_PATH")
 	envPaths := getenv("KUBE_CONFIG_PATHS")
 
-	// The cases of the block come first, because it takes precedence. For both, a conflict is ruled out before a path
-	// is used.
+	// The first four cases are those of the block, which takes precedence over the environment. In each group, the
+	// error for two competing settings comes first. Two variables with the same value do not compete.
 	switch {
 	case b.isSet("config_path") && b.isSet("config_paths"):
 		return b.optionError("config_path", "config_path and config_paths are both set: remove one of them")

@@ -9,9 +9,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
-// LacksOnlySomeNodes reports whether the target is a DaemonSet that has kept its spec, has rolled it out, and runs
-// on at least half of its nodes. Kubernetes cannot move its pod away from a dead node, so a wait may never end.
-// counts says how many pods are available. It is false if the user has a rule for the object's status.
+// LacksOnlySomeNodes reports whether the target is a DaemonSet that has kept its spec, has rolled it out, and runs on
+// at least half of its nodes. Kubernetes cannot move its pod away from a dead node, so a wait may never end. counts
+// says how many pods are available.
+//
+// ok is false if the user has a rule such as ready_when for the object, because that rule decides when the wait ends.
 func (t *Target) LacksOnlySomeNodes() (counts string, ok bool) {
 	isDaemonSet := t.Change.ID.GroupKind() == object.DaemonSetKind && t.last != nil
 	// A new spec may itself be why pods are missing. A DaemonSet that is ready or has failed needs no exception.

@@ -80,7 +80,8 @@ func (w *Waiter) DeleteStuckPods(ctx context.Context, targets []*Target) {
 	sets := slices.DeleteFunc(slices.Clone(targets), func(t *Target) bool {
 		return t.IsReady() || t.Change.ID.GroupKind() != object.StatefulSetKind
 	})
-	_ = w.Await(ctx, sets, Options{OutwaitFailures: true}) // The targets have the result.
+	// The wait calls replaceStuck, which deletes the pods. The targets have its result.
+	_ = w.Await(ctx, sets, Options{OutwaitFailures: true})
 
 	for _, t := range sets {
 		set := statefulSetOf(t.last)

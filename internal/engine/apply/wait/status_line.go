@@ -72,7 +72,8 @@ func progressText(options Options, targets, unready int) string {
 		return "waiting for the " + wave.String()
 	}
 
-	// Objects of the wave that are neither targets nor left to later steps count as ready.
+	// Objects of the wave that are neither targets nor left to later steps count as ready. A wait outside of waves, as
+	// in a rollback, has no wave.Objects, so its targets are the total.
 	total := max(wave.Objects, targets+options.Later)
 	text := fmt.Sprintf("%d of %s ready", total-options.Later-unready, phrase.Counted(total, "object", "objects"))
 	switch {

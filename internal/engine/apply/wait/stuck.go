@@ -89,8 +89,9 @@ func (s *statefulSet) hasAbandoned(pod *corev1.Pod) bool {
 		// The revision is unknown, or a new pod would get the same one.
 		return false
 	case s.Status.CurrentRevision:
-		// The first revision is the current one even if it has never worked. A pod of a revision that has
-		// worked may be recovering its data, so nothing that runs is interrupted.
+		// The current revision has usually worked, and its unready pod may be recovering its data. But the first
+		// revision of a StatefulSet is the current one even if it has never worked. So the pod only counts if no
+		// replica is ready, and none of its containers runs.
 		return s.Status.ReadyReplicas == 0 && !runsContainers(pod)
 	}
 	// The pod is from an update in between, such as the one with a wrong image that the user has now corrected.

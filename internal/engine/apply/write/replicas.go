@@ -12,8 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// ApplyExceptReplicas is [Writer.Apply] for a workload that keeps its live replicas until [Writer.Scale]. Only a
-// copy of the change ignores them, so a refresh finds the difference if the apply ends in between.
+// ApplyExceptReplicas is [Writer.Apply] for a workload that keeps its live replicas until [Writer.Scale]. It ignores
+// the replicas only in a copy of the change, so the record does not list them as ignored. If the apply ends before
+// Scale, the next refresh therefore finds them as drift.
 func (w *Writer) ApplyExceptReplicas(
 	ctx context.Context, change *decide.Change,
 ) (*unstructured.Unstructured, error) {
@@ -27,6 +28,7 @@ func (w *Writer) ApplyExceptReplicas(
 
 	partial := *change
 	partial.Want = &want
+	// FindIgnored turns the paths in Ignored into the fields of the live object that the write leaves alone.
 	if err := send.FindIgnored(ctx, w.Access, &partial); err != nil {
 		return nil, err
 	}

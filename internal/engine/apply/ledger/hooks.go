@@ -26,7 +26,9 @@ func (l *Ledger) RepeatHooks(hooks []*decide.Change) {
 			continue
 		}
 
-		// AdvanceHook only affects the hooks of a deletion, and only the events of an apply are in run.Pending.
+		// The record keeps the progress in two places. AdvanceHook is for a hook of a deletion, and ignores all others.
+		// For an apply, run.Pending lists the unfinished events and their steps, so the hook's step is added to it
+		// again.
 		l.record.AdvanceHook(hook.Event, hook.Key, record.HookDue)
 		if slices.Contains(run.Pending, hook.Event) {
 			run.Pending = append(run.Pending, record.HookStep(hook.Event, hook.Key))

@@ -19,8 +19,9 @@ func finalizerMayNeed(removal *record.Removal) bool {
 // finalizers can be on its children, as with an ApplicationSet.
 func isFinalized(removal *record.Removal, live observe.LiveObjects) bool {
 	id := removal.Item.ID
-	// An orphan is not finalized. Secrets and the like are the ones that wait. Namespaces and classes are deleted
-	// after those in any case.
+	// An orphan stays, so nothing cleans up after it. What a finalizer may need, such as a Secret, waits for the
+	// finalized objects, and so cannot be one of them. Namespaces, StorageClasses and the like have a later rank than
+	// deleteRegular, so a Secret cannot wait for them.
 	if removal.Orphan || finalizerMayNeed(removal) || rankOf(id.GroupKind(), false) != deleteRegular {
 		return false
 	}

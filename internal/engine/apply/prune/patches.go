@@ -29,8 +29,9 @@ func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error 
 	id := removal.Item.ID
 	switch reason := cluster.ReasonOf(err); {
 	case cluster.IsUnnamedLoss(err) && removal.Restores:
-		// For example, the former replicas of a StatefulSet with whenScaled: Delete are fewer. The second call
-		// leaves the values, and only removes our field manager.
+		// The request was not sent, because restoring the former values (Restores) would destroy data whose loss the
+		// plan has not announced. For example, a StatefulSet with whenScaled: Delete had fewer replicas. The second
+		// call leaves the patched values, and only removes our field manager.
 		r.KeptData.Add(removal.Item.Key +
 			"   keeps the patched values, because restoring the previous ones would delete data")
 		removal.Restores = false

@@ -16,8 +16,8 @@ type event struct {
 	hasOwnStep map[*decide.Change]bool
 }
 
-// eventsOf returns the events of some changes, and the objects that are applied in waves. These include
-// the hooks that annotations order: their own, or those of an object that depends on them.
+// eventsOf returns the Helm events of some changes, and the objects that are applied in waves. A hook joins a wave if
+// it has the annotation apply-order or depends-on, or if another object depends on it.
 func eventsOf(changes []*decide.Change) (events []event, inWaves []*decide.Change) {
 	needed := dependenciesOf(changes)
 	for _, change := range changes {

@@ -13,8 +13,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// holdBackCRD reports whether an object is a CRD from crds/ that has to keep its new content, and notes why in o.
-// That is so if the former content lacks a stored version, or a field that others have begun to use.
+// holdBackCRD reports whether an object is a CRD that has to keep its new content, and notes why in o. That is so if
+// the former content lacks a stored version, or a field that others have begun to use. As in an update, only a CRD from
+// a chart's folder crds/ is held back (rules-ownership.md, "Changed CRDs").
 func (r *Rollback) holdBackCRD(ctx context.Context, o *formerObject, live *unstructured.Unstructured) (bool, error) {
 	isFromCRDsFolder := func(change *decide.Change) bool {
 		return change.ID == o.change.ID && change.Origin.Folder == object.ChartCRDs

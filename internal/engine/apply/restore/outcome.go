@@ -72,7 +72,8 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	}
 
 	for _, item := range failed.Inventory {
-		// Others may have changed the values that a patch has to restore.
+		// Undo has the values that return when a patch is removed. Each write of a patch reads them again, because the
+		// object's owner may have changed them. So the current Undo replaces that from before the update.
 		if item.IsPatch && rec.Find(item.ID) != nil {
 			rec.Find(item.ID).Undo = item.Undo
 		}

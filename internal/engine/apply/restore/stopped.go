@@ -9,8 +9,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// startStopped gives back the replicas that a hook has taken for its migration. Restoring the objects does not do
-// that. The backup lacks an unchanged workload, and for a changed one, the hook's edit stays like that of any tool.
+// startStopped gives back the replicas that a hook has taken for its migration. Restoring the objects does not do that.
+// The backup lacks a workload that the update has not changed. A changed one keeps the fields that other tools have set
+// since the backup, and the hook counts as such a tool.
 func (r *Rollback) startStopped(ctx context.Context) error {
 	stopped, err := r.StoppedByHooks(ctx)
 	if err != nil {

@@ -30,7 +30,8 @@ func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
 	for _, change := range stopped {
 		// fixed is false if the provider never sets the replicas, as with an autoscaler. Then the user has to.
 		replicas, fixed := change.FixedReplicas()
-		// Otherwise, the next apply of an unfinished update sets them. With "replicas: 0", none are missing.
+		// Replicas that the provider does set only need a warning if the update is over. After a failure, the next
+		// apply still sets them. A manifest with "replicas: 0" asks for the stop.
 		lacksFixedReplicas := isFinal && replicas > 0
 		if !fixed || lacksFixedReplicas {
 			lines = append(lines, fmt.Sprintf(" %s   %s", change.ID, fault.ScaleCommand(change.ID, "NUMBER")))

@@ -57,7 +57,8 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 			// A step that an earlier attempt has finished is not due.
 			step.Rerun = hooks.IsDue(hook)
 			step.Action = action
-			// Drifted is about the planned object, and would make a hook run again that has already started.
+			// The plan sets Drifted if the object in the state differs from the planned one. That must not repeat a
+			// hook that an earlier attempt has already started.
 			step.Drifted = false
 
 			if step.Rerun && action == decide.Adopt {
@@ -67,9 +68,9 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 			isAmongSteps = isAmongSteps || !hook.IsHookWithSharedID()
 		}
 
-		// The object still needs a change of its own. Either it is a hook that has no step in this apply, or it
-		// replaces a pre- hook with the same ID. A regular object then keeps Rerun, so that the apply reads it after
-		// that hook.
+		// If no step is the object itself, it needs a change of its own. It may be a hook that does not run in this
+		// apply. Or it is a regular object that shares its ID with a pre- hook. Only the latter keeps Rerun, so that
+		// the apply reads it again after that hook has changed or deleted it.
 		if !isAmongSteps {
 			rest := *planned
 			rest.Action = action

@@ -15,6 +15,7 @@ import (
 func (r *rollout) awaitStopped(ctx context.Context, step schedule.Step) error {
 	var unready []*wait.Target
 	for _, change := range step.Changes {
+		// With wait = "Applied", for example, the pods may end after the apply.
 		if !decide.NeedsWait(r.component, change) {
 			continue
 		}

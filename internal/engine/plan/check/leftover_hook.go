@@ -12,9 +12,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 )
 
-// isLeftover reports whether a hook replaces the finished Job or Pod in its place. It does not if that has
-// installed an application which still runs: such hooks create schemas and seed data.
+// isLeftover reports whether a hook has to recreate a finished Job or Pod of its name, which Helm has left behind. A
+// successful install hook is no leftover while its application still runs: it would create schemas and seed data
+// again.
 func (o *owners) isLeftover(ctx context.Context, change *decide.Change, ownership component.Ownership) (bool, error) {
+	// The apply deletes no such Job if the approved plan has shown the hook as created or adopted.
 	if !o.options.mayReplaceLeftover(change.Key) || !observe.IsLeftoverHook(change.Want, change.Live, ownership) {
 		return false, nil
 	}
@@ -59,10 +61,10 @@ func (o *owners) isAdopted(live *unstructured.Unstructured) bool {
 		// No component owns it.
 		return true
 	case o.Owner.Hash:
-		// It belongs to this component, which may have adopted it in a failed apply.
+		// It belongs to this component, which may have adopted it in a failed apply. A replacement deletes it first.
 		return o.Access.OwnerLabels().IsAdopted(live) && !o.replaced
 	default:
-		// It belongs to another component, which this one replaces after a rename.
+		// It belongs to another component. After a rename, that is the replaced one, which is deleted first.
 		return !o.options.replaces(owner.ID)
 	}
 }

@@ -29,6 +29,8 @@ func newDataToPurge(req Request, changes []*decide.Change) (purged loss.NamedLos
 		isCreate := req.Preview.Baseline.IsCreate()
 		fromFailedCreate := isCreate && change.Recorded != nil && change.Recorded.PurgeOrder != nil
 		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
+		// An update replaces such an object by a new one. A create gets no such exception, because it must not destroy
+		// data that it finds.
 		recreatedByUpdate := !isCreate && (change.Action == decide.Recreate || terminating)
 		if change.Live == nil || fromFailedCreate || recreatedByUpdate {
 			// The object that is purged is one that this apply, or the failed create, has made.

@@ -12,8 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
-// noteGains tells the other components of the run which objects this one gets. Shared CRDs, patches, and
-// objects that are only created if they are absent, stay with their owners. A new CRD that has an owner is shared.
+// noteGains tells the other components of the run which objects this one gets, so that they do not delete them. It
+// omits what stays with another owner: patched objects, CRDs that are shared already, and new objects with the
+// reconcile policy if-absent.
 func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Want) {
 	for _, want := range wants {
 		var item *record.Item
@@ -29,6 +30,7 @@ func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Wan
 
 		at := moves.ObjectOf(here.Owner, want.ID)
 		isNewCRD := item == nil && want.ID.GroupKind() == crd.Kind
+		// Only the adoption policy always takes a CRD from another owner. Otherwise, the component would only use it.
 		if isNewCRD && want.Policies.Adoption != component.AdoptAlways {
 			tracker.Share(at, here.Owner.ID)
 		} else {
@@ -77,10 +79,9 @@ func (o *owners) checkGain(change *decide.Change) error {
 
 // checkCreate notes that the plan creates an object.
 //
-// It returns an error if another component creates the same object in the same run. The
-// object does not exist yet, so no other check would find that before the second apply fails. It is no
-// error if components share a CRD, if the first object is purged, or if the policy Always takes
-// objects from others.
+// It returns an error if another component creates the same object in the same run. The object does not exist yet, so
+// no other check would find that before the second apply fails. It is no error if the object can be shared, or if the
+// adoption policy always takes it from the other component.
 func (o *owners) checkCreate(change *decide.Change) error {
 	if o.options.Apply {
 		return nil
@@ -94,6 +95,7 @@ func (o *owners) checkCreate(change *decide.Change) error {
 
 	// The second component shares a CRD with the first. With if-absent, it leaves any object to the first.
 	canBeShared := change.ID.GroupKind() == crd.Kind || change.Policies.Reconcile == component.ReconcileIfAbsent
+	// With the annotation purge-order, the apply deletes the object once it has done its work, which frees the name.
 	isPurged := change.Policies.PurgeOrder != nil
 	if canBeShared || isPurged || takesFromOthers {
 		return nil

@@ -12,9 +12,8 @@ type Options struct {
 	// Replaces is the private state of the instance that this create replaces, if that is known. Its
 	// objects and its record do not prevent the create.
 	Replaces *record.Private
-	// IsReplaced reports whether the component of another owner is deleted in the same run. It covers
-	// tainted instances, because Terraform does not tell that a create replaces one. It may be
-	// nil.
+	// IsReplaced reports whether the component with an owner ID is deleted in the same run. It covers tainted
+	// instances, because Terraform does not tell that a create replaces one. It may be nil.
 	IsReplaced func(owner string) bool
 	// DispositionOfExisting says what the run does with an existing component that a create finds under its own
 	// name. It may be nil.

@@ -10,8 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
-// DisownCRDs tells the run which CRDs leave their owner. It names those that another component only begins to
-// share, as when an operator moves its CRDs into a chart of their own, and corrects the reason why they stay.
+// DisownCRDs tells the other components of the run which CRDs this one orphans. Another component may begin to use
+// such a CRD without adopting it, as when an operator moves its CRDs into a chart of their own. The CRD then has no
+// owner. It gets a notice, and its removal names that component as the reason why it stays.
 func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal) (notices []notice.Notice) {
 	for _, removal := range removals {
 		item := removal.Item

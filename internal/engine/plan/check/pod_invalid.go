@@ -53,13 +53,15 @@ var (
 	coversAmounts = regexp.MustCompile(`/resources(/|$)|(/spec|/template|[cC]ontainers(/\d+)?)$`)
 )
 
-// withoutHiddenValues masks the invalid values that a planned object with masks does not show. The API server
-// respells quantities, so a search for the secrets themselves would miss these.
+// withoutHiddenValues hides the values in the refusal of a Pod that may be secret. stateJSON is the workload as the
+// plan shows it, with masks in the place of secrets. A search for the secrets themselves would miss some, because the
+// API server respells quantities, such as 1024Mi as 1Gi.
 func withoutHiddenValues(message, stateJSON string) string {
 	masked := fields.MaskedPointers(jsonvalue.Object(stateJSON))
 	if len(masked) == 0 {
 		return message
 	}
+	// If the plan masks requests or limits, the amounts in the refusal of a quota would reveal them.
 	if slices.ContainsFunc(masked, coversAmounts.MatchString) {
 		message = quotedAmount.ReplaceAllString(message, "$1: (sensitive),")
 	}

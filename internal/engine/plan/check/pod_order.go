@@ -43,8 +43,8 @@ func (t turn) describe(waves component.Waves) string {
 	return fmt.Sprintf("wave %d (apply-order %d)", waves.Number(order), order)
 }
 
-// turnOf returns the first turn of an object. A hook that shares its ID with the object can come earlier than the
-// object itself. ok is false if the apply does not write it.
+// turnOf returns the first turn of an object. A chart can have a hook with the same kind and name as a regular object,
+// which then gets written earlier. ok is false if the apply does not write the object.
 func turnOf(p preview.Preview, change *decide.Change, all []*decide.Change) (_ turn, ok bool) {
 	own := turn{want: change.Want}
 	for _, step := range p.Planned.Hooks.Steps {

@@ -140,8 +140,9 @@ func (x objectChecker) recheckRefused(
 	return nil
 }
 
-// recheckMoved gives the same error to all refused objects that move here from a component which deletes them.
-// That component may be planned at the same time, and announce the deletions only after some were checked.
+// recheckMoved replaces the error of each refused object that moves here from a component which deletes it. The new
+// error says how to move the object. That component may be planned at the same time, so an object that was checked
+// early has got another error.
 func (x objectChecker) recheckMoved(changes []*decide.Change, problems []error, awaitPlans func()) {
 	moveProblem := func(change *decide.Change) error {
 		if change.Live == nil {
@@ -156,6 +157,8 @@ func (x objectChecker) recheckMoved(changes []*decide.Change, problems []error, 
 			refused = append(refused, i)
 		}
 	}
+
+	// Wait for the other plans only if at least one object is known to move.
 	if !slices.ContainsFunc(refused, func(i int) bool { return moveProblem(changes[i]) != nil }) {
 		return
 	}

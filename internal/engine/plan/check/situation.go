@@ -31,10 +31,11 @@ func (c ComponentFacts) Situation(
 		Rerun:        change.Rerun,
 		UnlessExists: change.UnlessExists,
 		Recorded:     change.Recorded,
-		Drifted:      change.Drifted && change.Live != nil,
-		Respelled:    change.Respelled,
-		Leftover:     change.Leftover,
-		// A Job that has failed may need the pods of a stopped component.
+		// A missing object also differs from the state, but Ownership already says that it is absent.
+		Drifted:   change.Drifted && change.Live != nil,
+		Respelled: change.Respelled,
+		Leftover:  change.Leftover,
+		// Failed can make a Job run again. A stopped component must not do that, because the Job may need its pods.
 		Failed: !c.Stopped && diagnosis.HasFailed(change.Live),
 		Now:    access.Now(),
 	}

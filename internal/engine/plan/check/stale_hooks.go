@@ -6,7 +6,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// upgrade is what an apply brings a component to. The digest of a hook's object contains both numbers.
+// upgrade is what an apply brings a component to. The revision counts changes of the manifests, and the generation
+// those of source and inputs. The digest of a hook's object contains both numbers.
 type upgrade struct {
 	revision   int64
 	generation int64
@@ -49,8 +50,8 @@ func (u upgrade) isNewFor(hook *decide.Change, rec *record.Record) bool {
 		return true
 	}
 
-	// An input that changes no manifest begins no revision. It repeats the hooks of an upgrade, but not an install
-	// hook that a killed apply has finished.
+	// An input that changes no manifest begins a new generation, but no revision. That repeats only the hooks that run
+	// at upgrades, which have this policy. An install hook that a killed apply has finished must not run again.
 	followsInputs := hook.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange
 	return followsInputs && u.generation != rec.HookRun.Generation
 }

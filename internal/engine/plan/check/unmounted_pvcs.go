@@ -64,8 +64,8 @@ func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 
 			pvcs, total := pvcsWithData(ctx, f.checker.Access, &lists, mount)
 			lost := slices.DeleteFunc(pvcs, func(pvc object.ID) bool {
-				// The start of a stopped StatefulSet is too late for a warning, because its former name is
-				// forgotten by then.
+				// A StatefulSet without replicas counts as using all of its PVCs. The warning cannot wait until it
+				// starts again, because no plan knows its former name by then.
 				isUsed := mount.Uses(pvc) || mount.HasNoPods
 				// A PVC that the apply deletes is in the warning about lost data instead.
 				return !isUsed || after.Cover(pvc) || deleted.Covers(loss.Data{ID: pvc})

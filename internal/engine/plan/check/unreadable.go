@@ -111,6 +111,8 @@ func undiscoveredKinds(ctx context.Context, s *session.Access, wants []*componen
 	asked := map[schema.GroupVersionKind]bool{}
 	for _, want := range wants {
 		gvk := want.Object.GroupVersionKind()
+		// An object already has its type if the component contains its CRD. No aggregated API server serves a built-in
+		// group.
 		hasType := want.Type.Resource.Resource != ""
 		if asked[gvk] || hasType || object.IsBuiltin(gvk.Group) {
 			continue
@@ -123,8 +125,8 @@ func undiscoveredKinds(ctx context.Context, s *session.Access, wants []*componen
 	return undiscovered
 }
 
-// readExternal reads an object that the component only waits for. If that is not possible, unknown says
-// why, and the apply tries again.
+// readExternal reads an object that the component only waits for. If that is not possible, whyUnreadable says why, and
+// the apply tries again.
 func readExternal(
 	ctx context.Context, s *session.Access, served object.Type, id object.ID,
 ) (live *unstructured.Unstructured, whyUnreadable string, err error) {

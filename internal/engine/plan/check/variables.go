@@ -7,9 +7,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/stored"
 )
 
-// convertVariables gives the values of variables the types that their schemas demand. If the run changes a CRD,
-// its new schema counts. Unchanged objects are converted, too, because the record has hashes of their masked values.
-// The published schema also tells which repeated list items are sent once.
+// convertVariables gives the values from variables of post_build the types that the schemas demand. For example, 8080
+// can be a number or a string. If the run changes a CRD, its new schema counts. Unchanged objects are converted, too,
+// because the record has hashes of their masked values.
 func (x objectChecker) convertVariables(ctx context.Context) {
 	for _, change := range x.changes {
 		kind := change.ID.GroupKind()
@@ -24,7 +24,8 @@ func (x objectChecker) convertVariables(ctx context.Context) {
 				send.Convert(x.access, change, refusal.Error())
 			}
 		case x.unreadable[kind] == nil:
-			// The run leaves the kind as it is, so the cluster's schema counts.
+			// The run leaves the kind as it is, so the cluster's schema counts. This also drops a list item that
+			// repeats the one before it, if the schema refuses duplicates, as in env.
 			send.ConvertBySchema(ctx, x.access, change)
 		}
 	}

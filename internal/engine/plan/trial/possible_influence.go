@@ -10,9 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
 
-// possibleInfluence returns what a component without any known objects may do to those of a plan; nil for nothing.
-// An example is a component whose chart version is unknown until the apply: it may install any CRD. The result
-// names no changed object, because a mere possibility excuses no error.
+// possibleInfluence returns what a component without any known objects may do to those of a plan; nil for nothing. An
+// example is a component whose chart version is unknown until the apply: it may install any CRD. The result names no
+// changed object, so an object that the API server refuses still fails the plan.
 func (pc *peerCheck) possibleInfluence(ctx context.Context, t trial) *notice.Influence {
 	unknown := slices.DeleteFunc(slices.Clone(t.future.Effects), func(e forecast.Effect) bool { return !e.Unknown })
 	// A plan without a cluster does not know what the cluster lacks, so any kind would seem to be missing.

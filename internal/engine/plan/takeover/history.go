@@ -90,6 +90,7 @@ func (h *helmHistory) readRevision(s *session.Access, r *release.Release) (*helm
 	}
 
 	rendered, _ := desired.FromManifests(s, h.component, output)
+	// As for the chart, the replicas of a workload are ignored if the release has an autoscaler for it.
 	rendered = rendered.WithAutoscalers(h.component.ObjectNamespace())
 
 	planned, err := preview.ValuesOf(rendered, int64(r.Revision), nil, display.Masker{Key: h.Key})
@@ -122,12 +123,15 @@ func (h *helmHistory) keysInCRDFolder() map[string]bool {
 // for all values, because Helm does not say which values are sensitive.
 func (h *helmHistory) noteSecrets(s *session.Access) *redact.Redactor {
 	hidden := redact.New()
+	// Every message prints these two names, so they stay readable even if a value equals one of them.
 	hidden.Allow(h.component.Namespace, h.component.Name)
 	hidden.AddChoices(h.Values)
 	for _, earlier := range h.Earlier {
 		hidden.AddChoices(earlier.Values)
 	}
 
+	// SecretsIn guesses what is secret. It needs the keys of the objects to rule out their names, such as the host of
+	// a Service.
 	var keys []string
 	for _, revision := range h.revisions {
 		keys = append(keys, revision.planned.Keys()...)

@@ -106,7 +106,8 @@ func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]helmObj
 // surelyBelongs reports whether an object is part of the release, however far Helm has come.
 func (h *helmHistory) surelyBelongs(o helmObject) bool {
 	if h.Deployed() {
-		// What the deployed revision lacks is the hook of a failed one, which may never have run.
+		// The newest revision has succeeded, so its objects belong. Any other object is the hook of an earlier, failed
+		// revision, and may never have run.
 		return o[0].helmRevision == h.revisions[0]
 	}
 	// An unfinished upgrade may or may not have created or deleted an object, unless all revisions have it.
@@ -132,8 +133,8 @@ func (h *helmHistory) owns(s *session.Access, want *component.Want, live *unstru
 	return release.NameInAnnotations(live.GetAnnotations()) == h.String() || (want.Hook != nil && release.IsHook(live))
 }
 
-// closestTo returns the manifest that agrees best with the live object, and the newest of several such ones. If
-// live is nil, it returns the oldest.
+// closestTo returns the manifest that agrees best with the live object, and the newest of several such ones. If live
+// is nil, nothing shows that an unfinished upgrade has reached the object, so it returns the oldest.
 func (o helmObject) closestTo(live *unstructured.Unstructured) *helmManifest {
 	if live == nil {
 		return o[len(o)-1]

@@ -71,15 +71,16 @@ func RecordOfRelease(
 		rec.Inputs[component.TargetNamespaceInput] = found.Namespace
 	}
 
-	// A generation that differs from that of the hooks begins a new run of them. It stays different after a failed
-	// or pending upgrade. So the hooks of an upgrade are due, even if the first apply ends before it comes to them.
+	// The next apply runs the hooks if HookRun.Generation differs from the record's generation. So it stays 0 after a
+	// failed or pending upgrade. The upgrade hooks are then due, even if the first apply ends before it comes to them.
 	if found.Deployed() || !found.WasDeployed {
 		rec.HookRun.Generation = rec.Generation
 	}
 
 	for _, hook := range newest.rendered.Hooks {
 		rec.ManifestDigests[hook.InventoryKey()] = newest.planned.ManifestDigests[hook.InventoryKey()]
-		// The record keeps only the delete hooks. The others in this list have the kind and name of another object.
+		// The list has the delete hooks, and the hooks with the kind and name of another object. The record stores
+		// only the former, because a deletion has no chart to render.
 		if !hook.IsHookWithSharedID() {
 			rec.Hooks = append(rec.Hooks, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
 		}

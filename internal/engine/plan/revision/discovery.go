@@ -32,8 +32,8 @@ func (pv Previewer) Current(
 		if err != nil {
 			return preview.New(req), err
 		}
-		// The renderer has cached the manifests of Terraform's second plan, whose lookups may have missed the
-		// objects of a new kind. Written makes it repeat these lookups, and render again if an answer differs.
+		// The renderer has cached the manifests of Terraform's second plan, whose lookups may have missed the objects
+		// of a new kind. Make it repeat these lookups, and render again if an answer differs.
 		req.Release.ClusterMayHaveChanged = true
 		return pv.WithCapabilities(served).Preview(ctx, req)
 	}

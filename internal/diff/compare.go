@@ -83,14 +83,16 @@ func (d Depth) compare(at Path, before, after any) []Change {
 
 // Between compares two values as a whole, and hides their secrets in the change. The change has no path.
 func Between(before, after any) (change Change, differs bool) {
-	// An absent value and [Null] have the same JSON, but differ.
+	// Reveal unwraps the secrets, which would all print as the same placeholder. An absent value and [Null] have the
+	// same JSON, but differ.
 	samePresence := (before == nil) == (after == nil)
 	if samePresence && JSON(Reveal(before)) == JSON(Reveal(after)) {
 		return Change{}, false
 	}
 
-	// If a value is secret on one side, its old or new form on the other side is hidden, too. Then passwords inside
-	// texts are masked. Finally, a text that is hidden only because of a guessed secret shows its other lines again.
+	// If a value is secret on one side, the other side is hidden, too, because it may be the old or new secret. Then
+	// passwords inside texts are masked. Finally, a hidden script shows its harmless lines again, if its secrets only
+	// look like ones, and the user has not declared them.
 	change = Change{
 		Before: hideCounterparts(before, after),
 		After:  hideCounterparts(after, before),

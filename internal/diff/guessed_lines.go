@@ -21,9 +21,9 @@ func (c Change) HidesLines() bool {
 
 func hasLines(text string) bool { return strings.Contains(strings.TrimSpace(text), "\n") }
 
-// withHarmlessLines uncovers the lines without a secret in a text that only a guess has hidden. A guessed secret is
-// one that the user has not declared, such as a value under the key "password". before and after are the values from
-// which the change was made, with their secrets covered by [Privacy.Cover].
+// withHarmlessLines shows the lines without a secret in a text that is hidden only because of a guessed secret. That
+// is one that the user has not declared, such as a value under the key "password". before and after are the compared
+// values. Their secrets are covered: [Privacy.Cover] has wrapped them, so that they print as placeholders.
 func (c Change) withHarmlessLines(before, after any) Change {
 	// If several secret items of a list differ, they may have shifted, and nothing says which belong together.
 	pointers := differingSecrets(before, after)
@@ -37,7 +37,7 @@ func (c Change) withHarmlessLines(before, after any) Change {
 	was, wasText := guessedTextAt(before, plain.Before, at)
 	is, isText := guessedTextAt(after, plain.After, at)
 	if !wasText || !isText {
-		return c
+		return c // One side must stay hidden as a whole, and the lines of the other side could reveal it.
 	}
 	if was.mayReplaceSecretOf(is) || is.mayReplaceSecretOf(was) {
 		// For example, "pw=KNOWN" becomes "pw=other". The new line has no known secret, but would show the new one.

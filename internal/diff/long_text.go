@@ -72,7 +72,8 @@ func Abridge(lines []Line) (shown []Line, omitted int) {
 	for _, line := range lines {
 		switch {
 		case line.Sign == " " && omitted > 0:
-			// A group of changes was cut, and context follows it. Later groups are left out, too.
+			// A group of changes was cut, and its context begins. The diff ends here: this line is dropped, and
+			// without room, all later changes are only counted.
 			clear(room)
 		case line.Sign == " ":
 			shown = append(shown, line)

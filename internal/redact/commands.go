@@ -16,7 +16,8 @@ var (
 // isCommand reports whether a script takes the value of a key from a command, as in TOKEN=$(curl …). The value is
 // then no password. The command can continue on further lines.
 func isCommand(text string, key, value span) bool {
-	// A key without a value has an empty span at offset 0. A very long value always counts as a password.
+	// If the key has no value, value is the zero span, and so begins before the key. A very long value always counts
+	// as a password, so that the caller skips it, instead of searching it again for each key in it.
 	if value.start < key.end || value.end-value.start >= largeValue {
 		return false
 	}

@@ -36,6 +36,7 @@ func formsOf(text string) []form {
 	add := func(texts ...string) {
 		for _, t := range texts {
 			if len(strings.TrimSpace(t)) >= minLength && !isCommon(t) {
+				// A short form would occur by chance inside other words and numbers.
 				found[form{text: t, wholeWord: len(t) < minPartLength}] = true
 			}
 		}
@@ -92,7 +93,7 @@ func partsOf(text string) []string {
 	})
 }
 
-// setEscapes reads a value as Helm's --set does.
+// setEscapes removes backslashes as Helm's --set does. A secret that is passed as a\,b reaches the chart as a,b.
 var setEscapes = strings.NewReplacer(`\\`, `\`, `\`, "")
 
 // leafTexts returns the texts and numbers inside a map or list. It does not follow aliases, which

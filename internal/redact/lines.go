@@ -48,7 +48,9 @@ func (r *Redactor) findsOnlyWholeGuesses(text string) bool {
 				continue // The form is not there, or may be printed.
 			}
 
-			// The beginning of a long secret is a match, too. Its rest may then be on a line that would be shown.
+			// The other lines could reveal the secret in three cases. It is declared, and so all that a template derives
+			// from it must be hidden, too. Or it has several lines. Or only its beginning has matched, which suffices
+			// for a long secret, and its rest may be on the next line.
 			hasLines := strings.Contains(strings.TrimSpace(f.secret), "\n")
 			isCut := !strings.HasPrefix(text[at:], f.text)
 			if !r.guessed[f.secret] || hasLines || isCut {

@@ -71,7 +71,8 @@ func WithoutKeyLines(text string) string {
 		return text
 	}
 
-	// The last line of a key can be short, so it is only recognised by the END line that follows.
+	// The text can begin with the last line of a key, which may be too short for Mask to recognise. If the second line
+	// is the END line, Mask is told that it begins within a key.
 	keys := KeyLines{withinKey: endOfKey.MatchString(text)}
 	var masked strings.Builder
 	for line := range strings.Lines(text) {

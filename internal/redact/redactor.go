@@ -287,8 +287,9 @@ func (r *Redactor) HoldsPart(text string) bool {
 	return r.holds(text, false)
 }
 
-// holds reports whether a text contains a form of a sensitive value. A form that only counts as a whole word
-// must be the whole text, and is ignored without countWords.
+// holds reports whether a text contains a form of a sensitive value. A short value or a plain choice has forms with
+// wholeWord, which can occur by chance. These count only with countWords, and only if they are the whole text.
+// Exemptions do not apply: they say what may be printed, and not where a value comes from.
 func (r *Redactor) holds(text string, countWords bool) bool {
 	for at := 0; len(r.forms) > 0 && at+minLength <= len(text); at++ {
 		for _, f := range r.formsAt(text, at) {

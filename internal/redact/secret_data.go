@@ -101,6 +101,7 @@ func (g *secretFinder) scanEntry(key, value string) {
 	// URL of a Service can have a password.
 	for line := range strings.Lines(value) {
 		line = strings.TrimSpace(line)
+		// This bypasses the filter of g.add. Under a key such as "password", even "none" or "$ECRET" is the secret.
 		if len(line) >= minLength && (isSecretEntry(key) || !g.isPublic(key, line)) {
 			g.found = append(g.found, line)
 		}

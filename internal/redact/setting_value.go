@@ -62,7 +62,7 @@ func valueOfKey(text string, key span) span {
 			key.start = key.end - len("value")
 			before = lineBefore(text, key.start)
 		} else if at, ok := contentOfElement(text, key, before); ok {
-			return at
+			return at // No "value" follows the name. The secret is the text of <entry key="password">VALUE</entry>.
 		}
 	}
 

@@ -35,7 +35,8 @@ func spacedIn(text string) []spacedText {
 		for width := 1; width <= longestSpace && at+width < len(runes) && !isWordRune(runes[at+1]); width++ {
 			if letters, end := spacedBy(width, runes, at); len(letters) >= minLength {
 				found = append(found, spacedText{offsets[at], offsets[end], string(letters)})
-				// The outer loop goes on with the last character of this part, which may begin the next one.
+				// The last character of this part, at end-1, may begin the next one. With end-2, the at++ of the outer
+				// loop arrives there.
 				last = max(last, end-2)
 			}
 		}

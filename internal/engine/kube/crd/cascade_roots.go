@@ -28,9 +28,8 @@ func KindInManifest(manifest, live *unstructured.Unstructured) schema.GroupKind 
 // kindName matches the name of a kind, but not the placeholder that the state has for a masked value.
 var kindName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]*$`)
 
-// KindInState returns the kind that an object defines according to its JSON in the state or the record. It returns
-// the zero value if the object is no CRD. A result with only a group means that the CRD may define any kind of that
-// group.
+// KindInState returns the kind that a CRD defines, from the JSON that the provider has stored of it. It returns the
+// zero value for other objects. A result with only a group means that the CRD may define any kind of that group.
 func KindInState(id object.ID, stateJSON string) schema.GroupKind {
 	if id.GroupKind() != Kind {
 		return schema.GroupKind{}
@@ -41,7 +40,8 @@ func KindInState(id object.ID, stateJSON string) schema.GroupKind {
 
 	kind, _ := jsonvalue.At(jsonvalue.Object(stateJSON), "spec", "names", "kind").(string)
 	if !kindName.MatchString(kind) {
-		// A killed apply has recorded no JSON, or the kind is masked, as with /spec in ignore_fields.
+		// The JSON is empty if an apply was killed before it could store it. And it has a placeholder instead of the
+		// kind if ignore_fields names /spec, for example.
 		return schema.GroupKind{Group: group}
 	}
 	return schema.GroupKind{Group: group, Kind: kind}

@@ -85,8 +85,8 @@ func (c *Changes) compareProperties(path string, before, after map[string]any) {
 			continue
 		}
 		c.Added = append(c.Added, path+"."+name)
-		// Only the new field's own default counts. Stored objects lack the field, so defaults inside it do not reach
-		// them without one.
+		// Stored objects lack the new field. The API server fills in the defaults inside a field only if the field
+		// exists, so these objects change only if the field has a default of its own.
 		if jsonvalue.MapIn(is, name)["default"] != nil {
 			c.Defaults = append(c.Defaults, path+"."+name)
 		}

@@ -9,15 +9,15 @@ import (
 // argoCD is the field manager with which Argo CD applies objects.
 const argoCD = "argocd-controller"
 
-// isArgoCDSync reports whether an entry is of Argo CD's second field manager, and comes from a sync. That manager
-// creates all roles and bindings, and everything with Replace=true.
+// isArgoCDSync reports whether Argo CD has written an entry in a sync, but not under the name [argoCD]. It uses another
+// name when it creates roles and bindings, and objects with the sync option Replace=true.
 func isArgoCDSync(entry metav1.ManagedFieldsEntry) bool {
 	if entry.Manager != "argocd-application-controller" || entry.FieldsV1 == nil {
 		return false
 	}
 
-	// The same manager is also the operator of Applications. Their status is no subresource, so the operator's entry
-	// has status fields, which that of a sync lacks.
+	// Under this name, Argo CD also reconciles its own Applications, which is no sync. The status of an Application
+	// is no subresource, so such an entry is recognised by its status fields.
 	var owned map[string]json.RawMessage
 	return json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) == nil && owned["f:status"] == nil
 }

@@ -74,6 +74,7 @@ func (r Roles) Among(all []metav1.ManagedFieldsEntry, entry metav1.ManagedFields
 	role := r.Of(entry)
 	reportsStatus := func(e metav1.ManagedFieldsEntry) bool { return e.Manager == entry.Manager && e.Subresource == "status" }
 
+	// A server-side apply deploys a manifest, so its manager stays a tool even if it also reports the status.
 	isUpdateByTool := role == Tool && entry.Operation == metav1.ManagedFieldsOperationUpdate
 	if isUpdateByTool && slices.ContainsFunc(all, reportsStatus) {
 		return Other

@@ -35,12 +35,13 @@ func withKeys(applied, live any, inItem bool) any {
 		all := maps.Clone(asked)
 		for key, value := range has {
 			switch {
-			case isAboutPods(has, key): // An addition to a pod template is drift.
+			case isAboutPods(has, key): // An addition to a pod template can run code, so it is drift, and is not kept.
 			case asked[key] != nil:
 				// The manifest has the key, but others may have added keys below it.
 				all[key] = withKeys(asked[key], value, inItem)
 			case inItem && !holdsPods(value):
-				// Others have added the key. Outside of list items, [Additions] finds such keys.
+				// Others have added the key, and its value contains no pod template either. Outside of list items,
+				// [Additions] finds such keys.
 				all[key] = value
 			}
 		}
@@ -121,6 +122,7 @@ func (k AddedKeys) AddTo(manifest any) any {
 		with, _ := k.with.(map[string]any)
 		all := maps.Clone(asked)
 		for key, value := range with {
+			// If without has the key, it came from the former manifest, and leaves with it. A null adds nothing.
 			addedByOthers := without[key] == nil && value != nil
 			if asked[key] != nil {
 				// The manifest has the key, but others may have added keys below it.
@@ -134,7 +136,7 @@ func (k AddedKeys) AddTo(manifest any) any {
 		without, _ := k.without.([]any)
 		with, _ := k.with.([]any)
 		if len(without) != len(with) {
-			return manifest // The whole list was added.
+			return manifest // Others have added the whole list. Now the manifest has one, too, which wins.
 		}
 		all := slices.Clone(asked)
 		// The keys follow their item, even if the manifest has moved it from the index j to i.
@@ -147,7 +149,8 @@ func (k AddedKeys) AddTo(manifest any) any {
 }
 
 // isRemovedBy reports whether the user removes an added key, by setting it to null in a map of the manifest.
-// Templates also write null by accident, so a null that the last apply already had removes nothing.
+// Templates also write null by accident, so a null that the last apply already had removes nothing. Neither does a null
+// for a key that ignore_fields leaves to others.
 func (k AddedKeys) isRemovedBy(manifest map[string]any, key string) bool {
 	applied, _ := k.without.(map[string]any)
 	_, had := applied[key]

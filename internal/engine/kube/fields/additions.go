@@ -35,6 +35,7 @@ func additions(applied, live any, unordered bool) (any, bool) {
 			rest = slices.Delete(rest, i, i+1)
 		}
 
+		// If the applied value was no list, somebody has put one in its place. That is a change, and no addition.
 		if len(rest) == 0 {
 			return nil, isList
 		}
@@ -73,8 +74,8 @@ func addedKeys(applied, live map[string]any) (any, bool) {
 }
 
 // WithoutAppended returns a result of [Additions] without the entries that were appended to applied lists, and
-// whether it had any. The keys that were added to maps remain. It is for lists that people have edited in Argo CD,
-// whose entries are drift.
+// whether it had any. The keys that were added to maps remain. It is for a value that the web page of Argo CD has
+// written: a list entry from there is a person's edit, and so is drift.
 func WithoutAppended(applied, added any) (rest any, found bool) {
 	if applied == nil {
 		return added, false // The whole value was added, even if it is a list.
@@ -88,7 +89,7 @@ func WithoutAppended(applied, added any) (rest any, found bool) {
 	keys := map[string]any{}
 	for key, value := range more {
 		kept, appended := WithoutAppended(asked[key], value)
-		// A key that had nothing but appended entries is dropped.
+		// A key is dropped if it had appended entries, and nothing else remains. A key that was added as null stays.
 		if kept != nil || !appended {
 			keys[key] = kept
 		}

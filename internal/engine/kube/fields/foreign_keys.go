@@ -62,11 +62,12 @@ func (f ForeignKeys) collect(at fieldpath.Path, k AddedKeys, applied, manifest a
 // collectItems is [ForeignKeys.collect] for a list, whose items in the new manifest are given. It skips the items
 // that stay as they are, and those that leave the manifest.
 func (f ForeignKeys) collectItems(at fieldpath.Path, k AddedKeys, applied any, items []any) {
+	// without has the items of the last apply, and with has the same items with the keys that others have added.
 	with, _ := k.with.([]any)
 	without, _ := k.without.([]any)
 	before, _ := applied.([]any)
 	if len(without) != len(with) {
-		return // The manifest replaces a list that was added as a whole.
+		return // Others have added the whole list, so it has no applied items. The manifest's list replaces it.
 	}
 
 	// successors has the new form of each applied item that can be recognised, by its former index.
@@ -77,6 +78,7 @@ func (f ForeignKeys) collectItems(at fieldpath.Path, k AddedKeys, applied any, i
 
 	for j, former := range without {
 		item, matched := successors[j]
+		// before is empty if the list has drifted, or is inside a changed item. Then no item counts as the same.
 		same := j < len(before) && reflect.DeepEqual(before[j], item)
 		changes := matched && !same
 		// Without a name, an item with another value looks like a new one. So if the manifest has a new item, it

@@ -47,7 +47,8 @@ func (s TextSources) TextsOf(stateJSON map[string]string) LongTexts {
 			if former, known := s.Former[elision]; known {
 				texts[elision] = former // A text that was withheld stays so.
 			} else if whole := s.Objects[key]; whole != nil && texts[elision] == "" {
-				// Several objects can have the same text. The first one that still has it counts.
+				// Several fields can have the same elision. If one of them has changed since, it yields no text, and
+				// the next one is tried.
 				texts[elision] = textAt(whole, pointer, elision)
 			}
 		}
@@ -59,7 +60,8 @@ func (s TextSources) TextsOf(stateJSON map[string]string) LongTexts {
 	// Withhold the texts that exceed the limit or contain a secret. Sorting makes each run choose the same ones.
 	room := allTextsLimit
 	for _, elision := range slices.Sorted(maps.Keys(texts)) {
-		// A secret text takes its room, too. Otherwise, a better search for secrets would let other texts in.
+		// A text with a secret counts towards the limit, too. So finding one more secret does not change which of the
+		// other texts are stored.
 		room -= len(texts[elision])
 		if room < 0 || s.IsSecret(texts[elision]) || redact.HasPassword(texts[elision]) {
 			texts[elision] = ""
@@ -132,7 +134,8 @@ func textAt(whole *unstructured.Unstructured, pointer, elision string) string {
 		return ""
 	}
 	if IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
-		// The text would be taken for a mask, or people cannot read it.
+		// A text such as "(sensitive, v1)" was elided because it looks like the mask of a secret, and must not come
+		// back. Binary data has no lines that a plan could show.
 		return ""
 	}
 	return text

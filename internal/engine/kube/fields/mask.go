@@ -39,9 +39,12 @@ func Elide(text string) string {
 	return fmt.Sprintf("(%.1f"+diff.ElisionMarker+"%s)", float64(len(text))/1024, hex.EncodeToString(sum[:8]))
 }
 
-// ElideDrifted returns what stands for a live value in the place of an elision. If the object in the state has
-// masks, a short string there can be a password that has shifted in its list. A digest would let readers guess it.
+// ElideDrifted returns what the state gets for the live value of an elided field that has drifted. That is usually the
+// elision of the live value.
 func ElideDrifted(inState map[string]any, live any) string {
+	// Suppose that args has a masked password before a long script, and somebody inserts a flag. Then the password is
+	// at the script's index, and its digest would let readers guess it. So in an object with a secret, a string
+	// that would not be elided by itself gets a mask.
 	if _, isText := live.(string); isText && !needsElision(live) {
 		for _, text := range jsonvalue.Texts(inState) {
 			if diff.IsHidden(text) {
@@ -231,7 +234,8 @@ func PlaceIn(other, inState map[string]any, pointer string) string {
 		return moved
 	}
 
-	// The other state lacks the item, or the field is ignored: ignore_fields means the very index.
+	// The other state lacks the item. Or the field is in ignore_fields, where an index means that position in the
+	// list, whichever item is there.
 	return pointer
 }
 

@@ -60,7 +60,7 @@ func indexOf(list []any, element fieldpath.PathElement) int {
 }
 
 // isItem reports whether a path element selects a list item: by value, as in a set of finalizers, or by key, as
-// in a list of containers. Items can have covered secrets, which are revealed for the comparison.
+// in a list of containers. [diff.Reveal] unwraps the values that [diff.Privacy.Cover] has made unprintable.
 func isItem(item any, element fieldpath.PathElement) bool {
 	if element.Value != nil && value.Equals(*element.Value, value.NewValueInterface(diff.Reveal(item))) {
 		return true
@@ -133,6 +133,7 @@ func hasKey(item any, key value.FieldList) bool {
 	}
 
 	for _, part := range key {
+		// The item's value may be a secret that is wrapped against printing, so unwrap it for the comparison.
 		has, found := fields[part.Name]
 		if found && !value.Equals(part.Value, value.NewValueInterface(diff.Reveal(has))) {
 			return false

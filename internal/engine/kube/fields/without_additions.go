@@ -24,7 +24,7 @@ func (k AddedKeys) removeFrom(live any) any {
 		for key, value := range with {
 			switch {
 			case value == nil: // A null adds nothing.
-			case has[key] == nil: // The live object lacks the key, so there is nothing to remove.
+			case has[key] == nil: // Somebody has removed an applied key, so nothing was added below it.
 			case without[key] == nil: // Others have added the whole key.
 				delete(rest, key)
 			default: // The key is in the manifest, but others may have added keys below it.
@@ -69,7 +69,7 @@ func withoutEntries(live, applied, entries any) any {
 		has, _ := live.([]any)
 		rest := slices.Clone(has)
 		for _, entry := range added {
-			// An appended entry can equal one of the manifest, so only the last match goes.
+			// An appended entry can equal one of the manifest, which must stay. So remove only the last match.
 			for i, item := range slices.Backward(rest) {
 				if reflect.DeepEqual(item, entry) {
 					rest = slices.Delete(rest, i, i+1)

@@ -52,7 +52,7 @@ type PVC struct {
 }
 
 // DataOwnerOf reads what decides whether a request for a live object destroys data. It leaves out the PVCs.
-// manager is the field manager of the provider.
+// manager is the field manager of the provider, by which [IsUnbound] tells a new PVC from one that awaits a restore.
 func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
 	dataOwner := DataOwner{
 		ID:      object.IDOf(live),
@@ -61,7 +61,8 @@ func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
 		Unbound: IsUnbound(live, manager),
 	}
 	if !IsCustom(dataOwner.ID.GroupKind()) {
-		// Only its operator knows what the fields of a custom resource mean.
+		// Rules are the replicas, and the retention and reclaim policies. In a custom resource, fields with these
+		// names can mean anything.
 		dataOwner.Rules = RulesOf(live.Object)
 	}
 
@@ -85,8 +86,8 @@ func (d *DataOwner) HasData() bool {
 // OwnsPVCs reports whether the object is a custom resource with PVCs.
 func (d *DataOwner) OwnsPVCs() bool { return IsCustom(d.ID.GroupKind()) && len(d.PVCs) > 0 }
 
-// FindApproved is for a Namespace whose deletion has not finished. approved are the PVCs that this deletion was allowed
-// to take along. It notes those that are still among the live pvcs, and are not being deleted.
+// FindApproved gives a Namespace the PVCs that its deletion has yet to delete. approved are those whose loss a plan
+// has announced, and pvcs are the live ones. A terminating PVC needs no further request, so it is left out.
 func (d *DataOwner) FindApproved(approved NamedLosses, pvcs []metav1.PartialObjectMetadata) {
 	for _, pvc := range pvcs {
 		id := object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name}
@@ -178,7 +179,8 @@ func (d *DataOwner) AssumePods(live *unstructured.Unstructured) {
 	}
 }
 
-// owns reports whether an object has an owner reference to the data owner. Without a UID, it goes by kind and name.
+// owns reports whether an object has an owner reference to the data owner. A data owner has no UID if the caller knows
+// it only from the inventory, and has not read it. Then kind and name must suffice.
 func (d *DataOwner) owns(dependent metav1.Object) bool {
 	return slices.ContainsFunc(dependent.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
 		if d.UID != "" {

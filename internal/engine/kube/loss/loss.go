@@ -63,16 +63,17 @@ func DestroyedData(live DataOwner, after Rules) []Data {
 	kind := live.ID.GroupKind()
 	deletes := after == nil
 
-	// The first case must stay first, because it has the exceptions to the others. These are for different kinds or
-	// requests.
+	// The first case must stay first, because it has the exceptions to all others. The remaining cases exclude each
+	// other.
 	switch {
 	case live.Unbound, live.Gone && deletes:
 		// A PVC that was never bound holds no data. An object that is already being deleted is lost without this
 		// request.
 		return nil
 	case kind == object.StatefulSetKind && deletes:
-		// whenDeleted: Delete takes along the PVCs of the pods. A PVC without a pod keeps its owner reference when
-		// the policy changes to Retain, so it is deleted, too.
+		// With whenDeleted: Delete, Kubernetes deletes the PVCs that have a pod. Whatever the policy, it also deletes
+		// those with an owner reference to the StatefulSet. A PVC without a pod keeps that reference when the policy
+		// changes to Retain.
 		return live.selectPVCs(func(pvc PVC) bool {
 			deletedByPolicy := live.Rules.DeletesPVCs() && live.hasPodFor(pvc)
 			return pvc.Owned || deletedByPolicy

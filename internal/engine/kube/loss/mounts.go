@@ -139,11 +139,12 @@ func (m Mount) Assumed() (pvcs []object.ID) {
 // listIndex matches the indexes in a JSON pointer.
 var listIndex = regexp.MustCompile(`/\d+`)
 
-// Printed returns the key of one of the mount's PVCs for a message. It hides the name if that may come from a
-// secret, because the state JSON of the workload has a mask in its place.
+// Printed returns the ID of one of the mount's PVCs for a message. It hides the name if that may come from a secret
+// value. stateJSON is the workload as plans print it, with masks such as "(sensitive, v1)" for these values. The mount
+// itself can come from that text, or from an object without masks.
 func (m Mount) Printed(pvc, workload object.ID, stateJSON string) string {
 	if !m.Masked && MountsIn(workload, stateJSON).Cover(pvc) {
-		return pvc.String() // The state shows the name anyway.
+		return pvc.String() // The name is no mask, and stateJSON has it in clear text, so plans print it anyway.
 	}
 
 	// Look for a mask on the field with the name, or on a map or list around it, in any volume.

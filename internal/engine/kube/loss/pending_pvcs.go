@@ -24,8 +24,9 @@ func IsUnbound(live *unstructured.Unstructured, manager string) bool {
 	return isPending(live) && !AwaitsRestore(live, manager)
 }
 
-// AwaitsRestore reports whether a pending PVC leads to data through a field that the provider has not applied. A PVC
-// from a snapshot stays pending until its first pod starts, and a new one from the manifest would be empty.
+// AwaitsRestore reports whether somebody else has given a pending PVC a source of data, such as a snapshot. Such a PVC
+// can stay pending until its first pod starts, and a new one from the manifest would be empty. A source that the
+// provider has applied does not count, because that comes from the manifest.
 func AwaitsRestore(live *unstructured.Unstructured, manager string) bool {
 	if !isPending(live) {
 		return false

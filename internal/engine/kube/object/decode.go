@@ -60,6 +60,7 @@ func FromMap(where Origin, content map[string]any) ([]Manifest, error) {
 		// A template that lists nothing renders items as null.
 		isList = true
 	}
+	// A List needs both signs: a custom resource can have a field "items", or a kind such as AllowList.
 	if isList && strings.HasSuffix(obj.GetKind(), "List") {
 		return listItems(where, items)
 	}
@@ -153,7 +154,7 @@ func checkMetadata(metadata map[string]any) error {
 }
 
 // misspelt returns a hint if the document has a key that looks like the missing one, such as "Kind" or "piVersion".
-// Keys of one or two letters would match by chance.
+// Keys of one or two letters would match by chance. The wanted key itself is no hint: it is there if its value is null.
 func misspelt(content map[string]any, want string) string {
 	for _, key := range slices.Sorted(maps.Keys(content)) {
 		resembles := strings.Contains(strings.ToLower(want), strings.ToLower(key)) || strings.EqualFold(key, want)

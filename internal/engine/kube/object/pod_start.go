@@ -140,7 +140,8 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 	}
 	for _, volume := range pod.Spec.Volumes {
 		if pvc := volume.PersistentVolumeClaim; pvc != nil && pvc.ClaimName != pvcNameOf(pod, volume.Name) {
-			// The scheduler needs a PVC even if no container mounts it.
+			// The scheduler needs a PVC even if no container mounts it. One with the name from pvcNameOf need not exist
+			// yet, because the StatefulSet creates it from a template.
 			r.add(ID{Kind: PVCKind.Kind, Namespace: pod.Namespace, Name: pvc.ClaimName})
 		} else if mounted[volume.Name] {
 			addReads(volume.Name)

@@ -78,7 +78,7 @@ func splitAddress(address string) (public string, secrets []string) {
 		}
 		plain, err := url.QueryUnescape(value)
 		if err != nil {
-			plain = value
+			plain = value // It has a percent sign that begins no escape, so the secret is the text as it is written.
 		}
 		secrets = append(secrets, plain)
 		return true

@@ -46,8 +46,9 @@ func HasOutdatedPods(live map[string]any) bool {
 	return hasOutdatedReplicas || hasOutdatedDaemons
 }
 
-// OwnsPod reports whether a pod belongs to a workload. Without the workload's UID, it compares names. It always
-// recognises the ReplicaSets of a Deployment by their names, which saves a request and a permission.
+// OwnsPod reports whether a pod belongs to a workload. uid is empty if the caller knows only the workload's ID, and then
+// names are compared. It always recognises the ReplicaSets of a Deployment by their names, which saves a request and
+// a permission.
 func OwnsPod(workload ID, uid types.UID, pod metav1.Object) bool {
 	owner := metav1.GetControllerOf(pod)
 	switch {

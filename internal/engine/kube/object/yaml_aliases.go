@@ -61,8 +61,9 @@ var anchorName = regexp.MustCompile(`[\w-]`)
 // expansion computes the size of a document with its aliases replaced by what they stand for.
 type expansion struct {
 	// most is the largest allowed size.
-	most  int
-	known map[*yaml.Node]int // by what aliases stand for
+	most int
+	// known has the sizes of the nodes with an anchor, so that each is counted only once for all its aliases.
+	known map[*yaml.Node]int
 }
 
 // of returns the size of a node with its aliases expanded: the bytes of its values, and one for each node. Above

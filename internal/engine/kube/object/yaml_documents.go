@@ -48,6 +48,8 @@ func splitDocuments(text []byte) []document {
 			}
 			current = document{number: number, line: lineNumber, unmarked: ends}
 
+			// The line of "..." is no part of the next document, and neither is a line with nothing but "---". That
+			// document then begins one line later.
 			if ends {
 				current.line++
 				continue

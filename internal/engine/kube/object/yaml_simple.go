@@ -32,7 +32,8 @@ func simpleValue(parsed any, depth int) (value any, ok bool) {
 	case int:
 		return int64(v), true
 	case float64:
-		// Through JSON, a whole number such as 1.0 becomes an integer. Infinity and NaN are errors there.
+		// Through JSON, a whole number such as 1.0 becomes an integer, and infinity and NaN are errors. The first term
+		// also refuses infinity, which Trunc leaves as it is.
 		return parsed, v != math.Trunc(v) && !math.IsNaN(v)
 	case []any:
 		items := make([]any, len(v))

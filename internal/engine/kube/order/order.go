@@ -35,8 +35,7 @@ func (t Turn) Compare(other Turn) int {
 }
 
 // Turns returns the turn of each object if the objects are created. An object has its turn together
-// with its kind. If it depends on others, its turn is after theirs, and after the objects of its kind
-// that depend on nothing: these do not have to wait.
+// with its kind. If it depends on others, its turn is after theirs.
 func Turns(nodes []Node) map[object.ID]Turn {
 	earliest := earliestTurns(nodes)
 	hasNode := func(id object.ID) bool {
@@ -45,7 +44,8 @@ func Turns(nodes []Node) map[object.ID]Turn {
 	}
 	for _, node := range nodes {
 		if slices.ContainsFunc(node.DependsOn, hasNode) {
-			// Step 0 is for the objects of this rank that depend on nothing.
+			// Step 0 is for the objects of this rank that depend on nothing. In a step of their own, they are not held
+			// up while this one waits for its dependencies.
 			earliest[node.ID] = Turn{node.Rank, 1}
 		}
 	}
@@ -90,8 +90,8 @@ func turnsOf(nodes []Node, earliest map[object.ID]Turn, after map[object.ID][]ob
 		visiting[id] = true
 		turn := earliest[id]
 		for _, earlier := range after[id] {
-			// Skip an object without a node, and one that would close a cycle. The plan has refused cycles, but
-			// without this check a damaged record would end the process.
+			// Skip an object without a node, and one that would close a cycle. A plan refuses cycles, but stored
+			// dependencies can be damaged, and the recursion would then overflow the stack.
 			if _, exists := earliest[earlier]; !exists || visiting[earlier] {
 				continue
 			}

@@ -57,8 +57,8 @@ type Patch struct {
 type Result struct {
 	// Object is the new content. It still has the managers of the live object.
 	Object *unstructured.Unstructured
-	// Undo takes back the new patch. Pending also takes back the previous one, so it is right both before
-	// and after the write.
+	// Undo takes back the new patch. Pending also takes back the previous one. The caller stores Pending before the
+	// write, because it is right whether or not the write arrives.
 	Undo, Pending *Undo
 
 	manager       string
@@ -79,6 +79,8 @@ func Change(live *unstructured.Unstructured, manager string, previous *Undo, nex
 		patchedFields: cmp.Or(next.Fields, fieldpath.NewSet()),
 		Undo:          &Undo{UID: live.GetUID()},
 	}
+
+	// base is the live object without the previous patch, and restored are the fields that this has reset.
 	base, restored, err := restore(live, manager, previous)
 	if err != nil {
 		return r, err
@@ -112,6 +114,7 @@ func Change(live *unstructured.Unstructured, manager string, previous *Undo, nex
 
 	r.Pending = &Undo{UID: r.Undo.UID, Fields: slices.Concat(r.returned, r.Undo.Fields)}
 	r.Object = base
+	// restore has changed the managers for capture. The new ones come from [Result.Managers], after the write.
 	r.Object.SetManagedFields(live.GetManagedFields())
 	return r, nil
 }

@@ -88,7 +88,7 @@ func restore(
 			continue // Nobody manages the field any more, as after somebody has deleted it.
 		}
 		if exists && fields.HasAtOrBelow(others, path) {
-			continue // Others manage the field now.
+			continue // Others manage the present value, so it stays. A missing field has no value of theirs to keep.
 		}
 
 		if err := field.restoreIn(base.Object, path, others); err != nil {

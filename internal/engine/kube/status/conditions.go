@@ -39,7 +39,7 @@ func withoutRepeats(entries []any) []any {
 	index := map[string]int{}
 	for _, entry := range entries {
 		if _, ok := entry.(map[string]any); !ok {
-			continue
+			continue // It is no condition, as in a custom resource whose status.conditions is a list of strings.
 		}
 
 		c := conditionIn(entry)
@@ -47,6 +47,7 @@ func withoutRepeats(entries []any) []any {
 			index[c.Type] = len(kept)
 			kept = append(kept, entry)
 		} else if c.Updated.IsZero() || !c.Updated.Before(conditionIn(kept[i]).Updated) {
+			// This entry has no time, or is at least as recent. So its later place in the list decides.
 			kept[i] = entry
 		}
 	}

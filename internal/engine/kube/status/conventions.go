@@ -22,7 +22,8 @@ func byConventions(obj *unstructured.Unstructured) notReadyReason {
 	}
 
 	conditions := currentConditions(obj)
-	// confirmed means that a condition such as Ready is true. For settled, a phase such as Running suffices, too.
+	// confirmed means that a condition such as Ready is true. settled means that, or a phase such as Running. Either
+	// outweighs a condition such as Failed, but only the former also outweighs the phases and flags below.
 	confirmed := slices.ContainsFunc(conditions, func(c ConditionState) bool { return c.Status == "True" && nameOf(c.Type).is(summaries) })
 	settled := confirmed || phaseThat(obj, func(phase name) bool { return phase.is(goals) }) != ""
 	for _, c := range conditions {

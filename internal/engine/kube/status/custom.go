@@ -28,7 +28,8 @@ func ofCustom(obj *unstructured.Unstructured, known []operatorRule) (Result, str
 
 	byKstatus := ofKstatus(obj)
 	reason := byGeneration(obj)
-	// kstatus has the first word, then the generation of the conditions, and then the other rules.
+	// So far, reason.rule is set only if the conditions are about a former spec. The cases are in the order of
+	// precedence: kstatus, then that reason, and then the rule for the operator and the general rules.
 	switch {
 	case byKstatus.State == InProgress, byKstatus.State == Failed && reason.rule == "":
 		// A failure counts only if it is about the current spec. Otherwise, a correction would fail at once.
@@ -69,7 +70,8 @@ func MayGetConditions(obj *unstructured.Unstructured, hints Hints) bool {
 }
 
 // MayBeStale reports whether an object has a status that its controller may renew, or may leave out of date
-// forever. A wait can give the controller some time.
+// forever. A wait can give the controller some time. It is only true of a ready object, because the wait for any
+// other one goes on anyway.
 func MayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
 	if hasPredecessorsStatus(obj) {
 		// A recreated StatefulSet has got the status of the deleted one.
@@ -84,13 +86,15 @@ func MayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
 func MayPredateSpec(obj *unstructured.Unstructured, hints Hints) bool {
 	rule := ruleFor(obj, operatorRules())
 	hasCondition := hints.HasReadyWhen() || hints.FailedWhen != "" || hints.Provider.FailedWhen != ""
-	// For some kinds, such as an Application of Argo CD, only a condition of the user reads the status.
+	// An old status does no harm if nothing reads it. With OnRequest, as for an Application of Argo CD, only a
+	// condition of the user does. The user can also turn off the rules for operators, or the wait: ready_when = "true".
 	notRequested := rule.OnRequest && !hasCondition
 	if hints.Provider.KstatusOnly || hints.ignoresStatus() || notRequested {
 		return false
 	}
 
-	// Expects gives a reason if the operator may still report. A paused object is ready whatever its status says.
+	// The expressions under "expects" in operators.yaml give a reason if the operator may yet renew the status. A
+	// paused object is ready whatever its status says, and the wait for an unready one goes on anyway.
 	return firstReason(rule.Expects, obj) != "" && rule.pausedReason(obj) == "" && Of(obj, hints).State == Ready
 }
 

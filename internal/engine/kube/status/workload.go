@@ -24,9 +24,11 @@ func ofWorkload(obj *unstructured.Unstructured, hints Hints) (result Result, ok 
 
 	switch obj.GroupVersionKind().GroupKind() {
 	case deploymentKind:
+		// A paused rollout never finishes. Until the controller has seen the pause, kstatus decides, and waits for that.
 		pauseObserved := object.StrategyOf(obj.Object).Paused && hasObservedSpec(obj)
 		return Result{Ready, "the Deployment is paused"}, pauseObserved
 	case object.JobKind:
+		// The hint says that the manifest suspends the Job. If a queue has done so, the Job will still run.
 		return Result{Ready, "the Job is suspended"}, hints.Suspended
 	case object.HPAKind:
 		// The controller of Kubernetes 1.37 observes no generation while the target is missing, as it is before a
@@ -84,6 +86,8 @@ func mayRecover(obj *unstructured.Unstructured) bool {
 // change of its spec. The controller keeps the condition of the former rollout until the
 // new one makes progress.
 func failedSinceWritten(deployment *unstructured.Unstructured) bool {
+	// The time of that change is the latest one among the managers of the spec. A write through a subresource, such
+	// as scale, starts no rollout.
 	var written time.Time
 	for _, entry := range deployment.GetManagedFields() {
 		changesSpec := entry.Subresource == "" && entry.FieldsV1 != nil && strings.Contains(entry.FieldsV1.GetRawString(), `"f:spec"`)
@@ -95,7 +99,6 @@ func failedSinceWritten(deployment *unstructured.Unstructured) bool {
 	// Times are whole seconds, and no progress deadline is shorter than one. So a failure in the second of the write is
 	// an older one. A failure without a time counts.
 	progressing, _ := Condition(deployment, "Progressing")
-	// Times are whole seconds, and no progress deadline is shorter than one.
 	return progressing.Updated.IsZero() || progressing.Updated.After(written)
 }
 

@@ -51,7 +51,8 @@ func unpack(ctx context.Context, archive io.Reader) (map[string]memfs.Node, erro
 			return nil, fmt.Errorf("the archive cannot be unpacked: %w", err)
 		}
 
-		// The size of the content has its own limit, which addRegularFile checks.
+		// The content of a file is added to the budget, because addRegularFile checks its size. The cap keeps a huge
+		// announced size from overflowing the sum.
 		if header.Typeflag == tar.TypeReg {
 			limited.remaining += min(header.Size, maxArchive)
 		}

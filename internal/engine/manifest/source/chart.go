@@ -133,7 +133,7 @@ func chartFiles(from *Artifact, folder string) ([]string, error) {
 	}
 
 	// The rules only ask whether something is a folder. An entry that cannot be opened, such as a link that leaves
-	// the source, counts as one. So a rule such as "docs/" can ignore it.
+	// the source, counts as a folder. So a rule such as "docs/" can ignore it.
 	aFile := memfs.File(nil)
 	aFolder := memfs.Tree(nil)
 	return listFiles(from.FS, folder, func(name string, entry fs.DirEntry) bool {

@@ -73,7 +73,7 @@ func (a Downloader) checkCosignSignature(ctx context.Context, address, digest, k
 
 // claim is a signed statement about artifacts.
 //
-// The cache of downloads stores it under the names of the tags.
+// The cache of downloads stores it as JSON, so the field tags must not change.
 type claim struct {
 	// Type is the type of the payload in an envelope (DSSE). It is empty if the payload is signed
 	// directly.

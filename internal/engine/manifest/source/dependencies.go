@@ -241,14 +241,16 @@ func (s *Selection) locate(ctx context.Context, folder string, want chart.Depend
 		from, err := HelmChart{Path: target}.Load(ctx)
 		return from, ".", err
 	case path.IsAbs(target) || filepath.IsAbs(target) || !fs.ValidPath(path.Join(folder, target)):
+		// The target is absolute, or leaves the source with "..". On Windows, only path.IsAbs recognises "/charts",
+		// and only filepath.IsAbs recognises "C:/charts".
 		return nil, "", fmt.Errorf("%q is outside the source. Use a source that contains both charts, and set path", want.Repository)
 	}
 	// The dependency is another folder of the same source, such as a git repository.
 	return s.from, path.Join(folder, target), nil
 }
 
-// FetchChart downloads the highest version of a chart in a range. A process resolves each range once,
-// because a plan selects its files several times.
+// FetchChart downloads the highest version of a chart in a range. namedBy is the source that refers to the chart. A
+// process resolves each range once, because a plan selects its files several times.
 func (a Downloader) FetchChart(
 	ctx context.Context, namedBy *Artifact, repository, name, version string,
 ) (*Artifact, error) {
@@ -261,6 +263,8 @@ func (a Downloader) FetchChart(
 	// source itself is in that bucket, the configuration has named the bucket.
 	a.namedByThirdParty = IsBucketURL(address) && !namedBy.Local && !sameHost(address, namedBy.URL)
 	wanted := RepositoryChart{Repository: address, Name: name, Version: cmp.Or(version, "*"), Access: a}
+	// The key includes namedByThirdParty, so that a third party never gets a chart that was read with the cloud
+	// login.
 	key := fmt.Sprintf("%s %t", a.withAcceptedDigests(wanted.String()), a.namedByThirdParty)
 	return loadOnce(ctx, key, func() (*Artifact, error) { return wanted.Load(ctx) })
 }

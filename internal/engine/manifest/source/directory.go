@@ -110,6 +110,8 @@ func (r *directoryReader) lazyFolder(ctx context.Context, folder string, above [
 		for _, entry := range entries {
 			if !isWorkingFile(entry.Name()) {
 				found := r.nodeFor(ctx, root, path.Join(folder, entry.Name()), above)
+				// nodeFor refuses a name that is not UTF-8. The entry still needs a valid name, so that opening it
+				// reports that reason.
 				nodes = append(nodes, found.Named(strings.ToValidUTF8(entry.Name(), "?")))
 			}
 		}

@@ -63,7 +63,8 @@ func (w *worktree) addFolder(ctx context.Context, folder string, tree *object.Tr
 			return err
 		}
 
-		// A server can send any name, such as "..". relative removes the "./" of a path in the root folder.
+		// A server can send any name. One such as ".." or "." leads out of the folder, or to the root of the source,
+		// and is refused. relative removes the "./" of a path in the root folder.
 		name, err := entryName(relative(".", folder+"/"+entry.Name))
 		isInFolder := strings.HasPrefix(name, relative(".", folder+"/")) && name != "."
 		if err != nil || !isInFolder {

@@ -145,6 +145,7 @@ func checkPack(ctx context.Context, pack io.Reader) error {
 		if err != nil {
 			return incompleteResponse(err)
 		}
+		// Each object also counts with a fixed cost, which limits the number of tiny ones.
 		size += header.Length + objectCost
 		if size > maxObjects || header.Length > maxObject {
 			return errLarge

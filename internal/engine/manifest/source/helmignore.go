@@ -22,8 +22,8 @@ func ignoreRules(text string) (*ignore.Rules, error) {
 		nested := strings.TrimPrefix(pattern, "/")
 		isComment := strings.HasPrefix(strings.TrimSpace(rule), "#")
 		if strings.Contains(nested, "/") && !isComment {
-			// On Windows, no slash would be left, and Helm would then only compare the last name of a path. With a
-			// leading slash, it compares the whole path.
+			// On Windows, "docs/*.md" becomes "docs\*.md". Helm compares a rule without a slash only with the last
+			// name of a path. The added leading slash makes it compare the whole path.
 			rules[i] = strings.Replace(rule, pattern, "/"+filepath.FromSlash(nested), 1)
 		}
 	}

@@ -106,7 +106,8 @@ func (h HTTP) fetch(ctx context.Context) ([]byte, error) {
 	case digest == h.expectedPin().Digest:
 		return content, nil
 	case h.Digest == "":
-		// The digest is that of the plan, so a new plan helps.
+		// The expected digest is that of the plan. The error says that the planned content is gone, so explainLostPin
+		// adds the advice to plan again.
 		changed := absentError(fmt.Sprintf("the file has changed: expected digest %s, got %s", h.pin.Digest, digest))
 		return nil, explainLostPin(h.pin, changed)
 	default:

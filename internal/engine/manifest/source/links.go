@@ -41,11 +41,13 @@ type linkResolver struct {
 	fileNames, linkNames []string
 }
 
-// follow adds the target of a link at a path. at differs from link if the link is inside a folder to which another
-// link points. through are the folders that were entered on the way.
+// follow copies the target of a link to the path at. Usually, at is the path of the link itself. But if a points to
+// the folder b, then the link b/c is also followed at a/c. through are the folders, such as b, whose copying has led
+// here.
 func (l linkResolver) follow(at, link string, through []string) error {
 	target, ok := l.resolvePath(link)
-	// The links point to each other, or to a folder that is being copied, or to one that contains the link.
+	// There are three kinds of loops: links point to each other, the target is a folder in through, or the target
+	// contains the link.
 	isLoop := !ok || slices.Contains(through, target) || isBelow(link, target)
 	if isLoop {
 		return l.addFile(at, l.refusedEntry(link, "is a link that points back to itself"))

@@ -69,8 +69,9 @@ type Downloader struct {
 	namedByThirdParty bool
 }
 
-// fetchCurrent returns the current content of a URL. If the content is cached, the server is only asked
-// whether it has changed (RFC 9110, section 13.1.2). So the credentials are checked each time.
+// fetchCurrent returns the current content of a URL. If the content is cached, the server is only asked whether it
+// has changed (RFC 9110, section 13.1.2). So the credentials are checked each time. origin is the address that has
+// led to the URL, such as its repository, and selects the credentials.
 func (a Downloader) fetchCurrent(ctx context.Context, address, origin string, limit int64) ([]byte, error) {
 	key := "url " + address
 	stored, _ := a.Cache.Get(key)

@@ -172,6 +172,8 @@ func loginRefusalIn(resp *http.Response, err error) statusError {
 	case resp != nil:
 		status = resp.StatusCode
 	case errors.Is(err, auth.ErrBasicCredentialNotFound):
+		// The registry has asked for a password, and there is none. oras-go then returns this error instead of the
+		// response.
 		status = http.StatusUnauthorized
 	case errors.As(err, &answer):
 		status = answer.StatusCode
@@ -199,7 +201,8 @@ func tagsOf(ctx context.Context, repository *remote.Repository) ([]string, error
 	err := repository.Tags(ctx, "", func(page []string) error {
 		tags = append(tags, page...)
 		pages++
-		// The pages have a limit, too, because a server could send empty ones without end.
+		// The pages have a limit, too, because a server could send empty ones without end. It allows maxTags in pages
+		// of 100.
 		if len(tags) > maxTags || pages > maxTags/100 {
 			return fmt.Errorf("the repository has more than %d tags. Use a tag instead of a range of versions", maxTags)
 		}

@@ -62,6 +62,7 @@ func (l *layers) addArchive(ctx context.Context, of ocispec.Descriptor) error {
 		return err
 	}
 
+	// If `helm package` has written the archive, .helmignore must not be applied a second time.
 	l.artifact.Packaged = isHelmPackage(text)
 	for name, file := range files {
 		if err := l.reserve(name, file.Size()); err != nil {
@@ -119,6 +120,7 @@ func contentLayers(all []ocispec.Descriptor, mediaType string) (archives, files 
 	var types []string
 	for _, of := range all {
 		types = append(types, of.MediaType)
+		// The types of OCI, Flux and Helm end with "tar+gzip", and that of a Docker layer with "tar.gzip".
 		isTar := strings.HasSuffix(of.MediaType, "tar+gzip") || strings.HasSuffix(of.MediaType, "tar.gzip")
 		switch {
 		case mediaType != "" && of.MediaType != mediaType:

@@ -141,8 +141,9 @@ func (s storedLogins) Do(req *http.Request) (*http.Response, error) {
 		if resp != nil {
 			_ = resp.Body.Close()
 		}
-		// The first attempt may have used a token from the cache instead of asking for a login. But if a later one
-		// is not asked either, no login can help.
+		// The first attempt may have sent a cached token, so that the client has not asked for a login. Later
+		// attempts have no cached token. If the registry refuses one of them without asking for a login, no login can
+		// help.
 		refusedAgainUnasked := !search.asked && firstRefusal != 0
 		if search.ended || refusedAgainUnasked {
 			return nil, search.failure(cmp.Or(firstRefusal, refusal), s.known)

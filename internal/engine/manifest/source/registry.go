@@ -46,8 +46,9 @@ type Registry struct {
 // Registries are the settings for several servers.
 type Registries []Registry
 
-// For returns the settings for a URL: those with the longest prefix that ends at a slash of the
-// URL. It returns the zero value if there are none.
+// For returns the settings for a URL: those with the longest prefix that ends at a slash of the URL. It returns the
+// zero value if there are none. Of equal prefixes, the last one wins, so a caller can override settings by appending
+// its own.
 func (r Registries) For(address string) Registry {
 	var best Registry
 	longest := 0

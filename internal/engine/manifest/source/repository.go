@@ -278,8 +278,8 @@ func (c RepositoryChart) download(ctx context.Context, at string, file published
 		return c.Access.layerAt(ctx, at, file.layers...)
 	}
 
-	// origin selects the registry block, whose credentials only go to the host of origin, unless it has
-	// pass_credentials.
+	// origin selects the registry block for the request. The credentials of that block only go to the host of origin,
+	// unless the block sets pass_credentials.
 	access := c.Access.withHelmLogin(c.Repository)
 	origin := c.Repository
 	switch {

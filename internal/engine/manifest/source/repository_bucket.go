@@ -97,7 +97,8 @@ func (a Downloader) askBucket(
 		return nil, err
 	}
 
-	// The user has named the bucket in a registry block, or in the address that has led to the file.
+	// Only a bucket that the user has named gets the cloud login of this machine. A registry block names it, and so
+	// does origin, unless that comes from a third party, such as the Chart.yaml of a downloaded chart.
 	namedByUser := block.URL != "" || (inOrigin && !a.namedByThirdParty)
 	login := file.chooseLogin(ctx, namedByUser)
 	answer, err := file.ask(ctx, method, headers, login)
@@ -175,8 +176,9 @@ func (f *bucketFile) webURL(ctx context.Context) (string, error) {
 	return strings.TrimSuffix(at.String(), "/") + "/" + s3utils.EncodePath(f.key), nil
 }
 
-// endpointIn parses a setting that names a server, with or without a scheme. The error does not quote
-// the value, which can contain a password.
+// endpointIn parses a setting that names a server, with or without a scheme. It refuses a URL with more than an
+// address, such as "me:password@host" or one with a query. The error does not quote the value, which can contain a
+// password.
 func endpointIn(setting, value, defaultScheme string) (*url.URL, error) {
 	if !strings.Contains(value, "://") {
 		value = defaultScheme + "://" + value

@@ -42,7 +42,8 @@ func (c RepositoryChart) findInIndex(ctx context.Context, version string) (*repo
 	// Without shared indexes, an empty set makes each call ask the repository.
 	indexes := &cmp.Or(access.Indexes, new(Indexes)).read
 
-	// The key includes the credentials, because the server must accept those of each component.
+	// The key includes the credentials, because the server must accept those of each component. namedByThirdParty
+	// counts as one of them, because it decides whether a bucket gets the cloud login of this machine.
 	key := fmt.Sprintf("%q %#v %t", c.Repository, access.For(c.Repository), access.namedByThirdParty)
 	if known, ok := indexes.lookup(key); ok {
 		if chosen, err := known.choose(c.Name, version); err == nil {
@@ -68,6 +69,7 @@ func (x *index) choose(name, version string) (*repo.ChartVersion, error) {
 
 	var versions repo.ChartVersions
 	for _, entry := range entries {
+		// An index can have an empty list item, or one without a version. Neither can be chosen.
 		if entry != nil && entry.Version != "" {
 			versions = append(versions, &repo.ChartVersion{
 				Metadata: &chart.Metadata{Version: entry.Version},

@@ -165,11 +165,13 @@ func otherCharacter(r rune) rune {
 	case r == '\n' || r == '\r':
 		return r
 	case r == '0' || r == '1':
+		// These digits go up: none is below 0, and a number that begins with 1 must not get a leading zero.
 		return r + 1
 	case r >= '2' && r <= '9':
 		// Smaller digits are safer, because most limits are upper ones.
 		return r - 1
 	case r == 'z' || r == 'Z':
+		// Letters become the next one, but the last letter has none.
 		return r - 1
 	case (r >= 'a' && r < 'z') || (r >= 'A' && r < 'Z'):
 		return r + 1
@@ -177,7 +179,8 @@ func otherCharacter(r rune) rune {
 		// A byte of binary data is replaced by one byte. The next case would make it three, so this one comes first.
 		return '?'
 	case r > unicode.MaxASCII:
-		// A neighbour that takes as many bytes. The nearest may be the same letter in other case.
+		// This is a character nearby, with as many bytes in UTF-8. r ^ 1 could be the same letter in the other case,
+		// as with Ā and ā.
 		return r ^ 2
 	}
 

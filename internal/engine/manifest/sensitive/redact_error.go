@@ -50,7 +50,8 @@ func (r *Renderer) redactError(ctx context.Context, in spec.Input, err error, lo
 }
 
 // messagesWithPlaceholders returns the messages of a rendering with placeholders. There are none if nothing is
-// secret, or if the rendering with placeholders succeeds.
+// secret, or if the rendering with placeholders succeeds. in.Secrets.Alternatives are the values with placeholders
+// instead of secrets, and only exist if some values are secret.
 func (r *Renderer) messagesWithPlaceholders(ctx context.Context, in spec.Input, lookups *lookupCache) []string {
 	if len(in.Secrets.Alternatives) == 0 && len(lookups.secrets()) == 0 {
 		return nil

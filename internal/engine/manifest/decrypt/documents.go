@@ -35,6 +35,7 @@ func metadataOf(document []byte) (*yaml.Node, error) {
 		}
 		return nil, err
 	}
+	// root stands for the document, and its only child is the top-level value.
 	if len(root.Content) != 1 {
 		return nil, nil
 	}

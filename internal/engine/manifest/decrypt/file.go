@@ -39,6 +39,7 @@ func (f *format) decryptEach(documents [][]byte, keys *client) ([]byte, []string
 	var problems []error
 	for i, document := range documents {
 		metadata, err := metadataOf(document)
+		// A document in clear text stays as it is. For one that cannot be parsed, decryptOne words the error.
 		if err == nil && metadata == nil {
 			out = append(out, document...)
 			continue
@@ -93,7 +94,7 @@ func (f *format) decryptOne(text []byte, keys *client) (clear []byte, values []s
 	}
 	clear, err = store.EmitPlainFile(tree.Branches)
 	if err != nil {
-		// A file that was encrypted as JSON has a name that stands for binary data, for example.
+		// For example, the file was encrypted as JSON, but is called config.txt. SOPS takes that for binary data.
 		return nil, nil, fmt.Errorf("the file is encrypted with SOPS, but not as %s, which its file extension stands for. "+
 			"Use the extension of its format, or encrypt it again", f.name)
 	}
@@ -136,6 +137,7 @@ func (r *recorder) Decrypt(ciphertext string, key []byte, path string) (any, err
 		r.failedText = ciphertext
 		return nil, err
 	}
+	// The recorded texts are masked later. A boolean or a blank text has nothing to mask.
 	if text := textOf(value); strings.TrimSpace(text) != "" {
 		r.values = append(r.values, text)
 	}

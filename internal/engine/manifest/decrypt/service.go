@@ -110,6 +110,8 @@ func (c *client) decryptWithEnvironment(request *keyservice.DecryptRequest) (*ke
 	done := make(chan outcome, 1)
 	go func() {
 		defer func() {
+			// A panic of SOPS in this goroutine would end the provider. It may quote a secret, so it only counts as a
+			// key that does not match.
 			if recover() != nil {
 				done <- outcome{err: errNoKey}
 			}

@@ -2,7 +2,7 @@
 // "Blueprints"). Components can use them as their source. They are stored in Secrets of this
 // provider, or in objects of component-operator.
 //
-// Begin with [Blueprint] and [Open]. Components read blueprints through versions.go.
+// Begin with [Blueprint] and [Library.Open]. Components read blueprints through versions.go.
 //
 // A blueprint consists of two kinds of records: one that lists the versions, and an immutable one
 // for each version. So a version is in the cluster before anything refers to it. Names of versions

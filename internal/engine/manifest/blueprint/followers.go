@@ -35,6 +35,7 @@ func FollowersWarning(ctx context.Context, s *session.Access, id component.Ident
 		return nil
 	}
 
+	// A component that already has the new version waits for nothing.
 	users := slices.DeleteFunc(record.UsersOfBlueprint(id, headers), func(h record.Header) bool {
 		return h.Blueprint.Digest == digest
 	})

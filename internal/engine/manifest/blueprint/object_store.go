@@ -46,7 +46,8 @@ const (
 var objectKind = OperatorVersion.WithKind("Blueprint")
 
 // Load reads the object, and returns the record in its annotation; nil if the object does not exist. If somebody else
-// has created the object, there is no annotation, and the record has no instance.
+// has created the object, there is no annotation. Then the record's Instance, the ID of the Terraform resource that
+// owns the blueprint, is empty.
 func (s *objectStore) Load(ctx context.Context) (*record.Blueprint, error) {
 	live, _, err := s.read(ctx)
 	s.live = live

@@ -83,7 +83,8 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 	}
 	o, err := find(ctx, id, storage)
 
-	// The order matters: in the wrong cluster, a missing blueprint must not be created without a word.
+	// The order matters: in the wrong cluster, a missing blueprint must not be created without a word. If private
+	// state has no ClusterID, there is nothing to compare.
 	switch {
 	case err != nil:
 		return o, err
@@ -95,7 +96,8 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 	case o.Record == nil,
 		prior != nil && o.Record.Instance == prior.Instance,
 		prior == nil && l.Hints.WasKilled(o.Record.Instance):
-		// The blueprint does not exist, or is this resource's. Or a create on this machine wrote it, and was killed.
+		// The blueprint does not exist, or its record has the instance ID of this resource. Or an earlier create on
+		// this machine has written it, and was killed before Terraform stored a state. A local hint file shows that.
 		return o, nil
 	case prior == nil:
 		return o, fault.ComponentErrorf("The blueprint already exists",

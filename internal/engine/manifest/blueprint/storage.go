@@ -64,7 +64,8 @@ func (l *Library) IsAlsoElsewhere(ctx context.Context, id component.Identity, st
 	if err != nil && cluster.ReasonOf(err) == cluster.Forbidden {
 		return false, nil // A user of one storage needs no permission for the other.
 	}
-	// Without an instance, the object was not written by a Terraform resource.
+	// Instance is the ID of the Terraform resource that owns a blueprint. It is empty if somebody else has created
+	// the object, for example with kubectl.
 	return o.Record != nil && o.Record.Instance != "", err
 }
 

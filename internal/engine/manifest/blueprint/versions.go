@@ -63,7 +63,7 @@ func (l *Library) NotFound(ref component.BlueprintRef) error {
 		problem = "does not have the version " + ref.Digest
 	}
 	if name := l.Access.Options.ClusterName; name != "" {
-		// The component has the argument cluster, which the blueprint needs, too.
+		// The component sets cluster = NAME. So the advice is to set the same in its component_blueprint.
 		place = fmt.Sprintf("cluster %q", name)
 		argument = fmt.Sprintf(" with cluster = %q", name)
 	}

@@ -78,7 +78,7 @@ func WithSigned(values component.Generated, ids []string) []string {
 func SignedWithoutKey(values component.Generated) []string {
 	var ids []string
 	for _, value := range values {
-		// A hash derives from its password in the same way, but needs no key.
+		// SignedBy can also name the password of a hash. That is no certificate, and needs no key.
 		authority := values[value.SignedBy]
 		if Certificate(authority) != nil && !hasKey(authority) {
 			ids = append(ids, value.SignedBy)

@@ -16,8 +16,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Keep decides, for an object that is taken over, which fields with generated values keep their live texts. It returns
-// these, and the pointers to the fields that get the rendered text instead.
+// Keep decides which fields with generated values keep their live texts, in an object that is taken over. It returns
+// these fields, and the pointers to those that get the rendered text instead.
 //
 // nondeterministic are the fields that still depend on new values, because [FromLive] could not read these back.
 // unchanged says that chart version and values are those of the Helm release.
@@ -35,9 +35,12 @@ func (p Pair) Keep(
 			continue // The value was read back, so the field is right already. Equality by chance does not count.
 		}
 
-		// If the inputs are unchanged, every difference comes from generated values. Otherwise, it may be a change
-		// that the user wants. Then only the data of a Secret or ConfigMap stays, unless it is a certificate whose
-		// CA is new. And if it shows a generated value, the text around that must be the same as in the live field.
+		// If chart version and values are unchanged, every difference comes from generated values, so the field
+		// stays. Otherwise, the user may want the difference. Then a field only stays under three conditions:
+		//
+		//   - It contains no generated value literally, or the text around the value is that of the live field.
+		//   - It is an entry of data, as in a Secret or a ConfigMap.
+		//   - It is not in p.Unmatched, the fields with a certificate whose CA is generated again.
 		text := textAt(p.Rendered, pointer, rendered)
 		fits := len(occurrences(forms, text)) == 0 || readBack(forms, text, textAt(p.Live, pointer, live)) != nil
 		isKeptData := fits && strings.HasPrefix(pointer, "/data/") && !slices.Contains(p.Unmatched, pointer)

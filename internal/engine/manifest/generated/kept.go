@@ -10,8 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// SecretsWithValues returns the SecretsWithValues among some objects that may contain generated values other than times. A rollback or
-// a replacement keeps these together with the volumes that were initialised with their passwords.
+// SecretsWithValues returns the Secrets among some objects that may contain generated values other than times. A
+// rollback or a replacement keeps these Secrets, together with the volumes that were initialised with their
+// passwords.
 func SecretsWithValues(values component.Generated, objects map[object.ID]*unstructured.Unstructured) []object.ID {
 	values = Without(values, Times(values))
 
@@ -57,13 +58,15 @@ func ValuesAfterRollback(former, failed component.Generated) component.Generated
 	return all
 }
 
-// Unmatched returns the certificates that a takeover must not keep, because their CA is generated again. That is so if
-// the CA was not read back, and an object that does not exist yet will get it.
+// Unmatched returns the certificates that a takeover must not keep, because their CA is generated again. For example,
+// no live object has the CA, and the chart adds a webhook with it. The live certificates would not match the new CA
+// in that webhook.
 //
 // fresh are the newly generated values, and taken those of them that were read back from live objects. absent are the
 // rendered objects from which nothing was read.
 func Unmatched(taken, fresh component.Generated, absent []*unstructured.Unstructured) component.Generated {
-	// needed are the new values that really reach the cluster.
+	// lost were not read back, so they stay new. needed are those of them that an absent object takes into the
+	// cluster.
 	lost := Without(fresh, taken)
 	var needed []string
 	for _, obj := range absent {

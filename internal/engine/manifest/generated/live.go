@@ -79,7 +79,8 @@ func (p Pair) readLiveTexts(forms map[string]valuePart) map[valuePart]string {
 // liveValue returns what the live object has for a rendered field. List items are matched by their content, because
 // a newer chart can give an environment variable another index.
 func (p Pair) liveValue(pointer string) (value any, exists bool) {
-	// A new value differs from the live one, so it is covered, and does not count for the match.
+	// A new value differs from the live one, so it must not identify a list item. Cover marks the fields with new
+	// values as secret, and Counterpart never matches items by the value of such a field.
 	rendered := diff.Privacy{Pointers: p.Fields}.Cover(p.Rendered.Object)
 	livePointer, ok := diff.Counterpart(pointer, rendered, p.Live.Object)
 	if !ok {

@@ -25,16 +25,16 @@ func (p Pair) differenceAt(pointer string) Difference {
 	return Difference{textAt(p.Rendered, pointer, rendered), textAt(p.Live, pointer, live)}
 }
 
-// KeepRepeated is the second pass after [Pair.Keep], over the pointers that it has not kept. A field keeps its live
-// text after all if it only repeats what another field keeps, as given by others. A Secret that keeps its password
-// is of no use if a variable with the same password gets a new one.
+// KeepRepeated is the second pass after [Pair.Keep], over the pointers that it has not kept. others are the
+// differences of the fields that it has kept, in all objects. A field that only repeats these keeps its live text,
+// too. A Secret that keeps its password is of no use if a variable with the same password gets a new one.
 //
 // It returns the kept fields, and the pointers to the rest, such as checksums and fields with a further change.
 func (p Pair) KeepRepeated(
 	pointers []string, others []Difference,
 ) (helmGenerated []component.HelmGeneratedField, lost []string) {
 	for _, pointer := range pointers {
-		// A certificate whose CA is generated again must be replaced in any case.
+		// A certificate whose CA is generated again is replaced, even if it only repeats another field.
 		if slices.Contains(p.Unmatched, pointer) || !p.differenceAt(pointer).repeats(others) {
 			lost = append(lost, pointer)
 			continue
@@ -65,7 +65,8 @@ func (d Difference) repeats(others []Difference) bool {
 		text = strings.ReplaceAll(text, other.rendered, other.live)
 	}
 
-	// The field may contain the whole texts of several others, or one of them twice.
+	// The field may contain the whole texts of several others, or one of them twice. If nothing was replaced, it
+	// repeats none of them, even if its two texts are equal.
 	return text == d.live && text != d.rendered
 }
 

@@ -98,7 +98,7 @@ func (a Downloader) askBucket(
 	}
 
 	// Only a bucket that the user has named gets the cloud login of this machine. A registry block names it, and so
-	// does origin, unless that comes from a third party, such as the Chart.yaml of a downloaded chart.
+	// does an origin in the same bucket. But an origin from a third party, such as a downloaded chart, does not.
 	namedByUser := block.URL != "" || (inOrigin && !a.namedByThirdParty)
 	login := file.chooseLogin(ctx, namedByUser)
 	answer, err := file.ask(ctx, method, headers, login)

@@ -20,12 +20,11 @@ func (r Rendered) WithAutoscalers(namespace string) *Rendered {
 
 	r.Wants = slices.Clone(r.Wants)
 	for i, want := range r.Wants {
-		// A patch is never created, so it would never set an ignored field.
 		if !targets[placedIn(want.ID, namespace)] || want.Hook != nil {
-			continue
+			continue // No autoscaler scales the object, or it is a Helm hook, which the rule does not cover.
 		}
-		// An ignored field is only set when its object is created, which a patch never is. And replicas: 0 is
-		// always applied, because the user wants to stop the workload.
+		// A patch changes some fields of somebody else's object. The component never creates that object, and only a
+		// creation sets ignored fields. And replicas: 0 is always applied, because the user wants to stop the workload.
 		if want.IsPatch() || object.HasNoReplicas(want.Object.Object) {
 			continue
 		}

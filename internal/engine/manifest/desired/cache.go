@@ -85,7 +85,8 @@ func renderKey(
 // the answers to lookups and downloads.
 func (r *Rendered) isCurrent(ctx context.Context, in sandbox.Input, release ReleaseState) bool {
 	if r.forCreate != release.Creates && (r.LookedUp || len(r.Calls) > 0) {
-		// A create treats looked-up objects differently. For example, it restores no deleted Secret.
+		// Only one of the two renderings is for a create, which treats looked-up objects differently. For example, it
+		// restores no deleted Secret. LookedUp is about the component's cluster, and Calls covers other ones, too.
 		return false
 	}
 	// If the cluster may have changed since, the calls are repeated, and must get the same answers.

@@ -18,7 +18,8 @@ import (
 // The latter are also redacted in messages from now on.
 func markIgnoredAndSensitive(s *session.Access, c component.Component, want *component.Want) {
 	want.Ignored = slices.Concat(c.IgnoreFields.Of(want.Key), s.IgnoredMetadata(want.Object))
-	// An alias is the key of a custom resource with or without its namespace. Earlier versions only matched the key.
+	// ignore_fields may name a custom resource with or without its namespace. Key is one of these spellings, and
+	// Aliases has the other. Earlier versions of the provider only recognised Key.
 	ignoreNewly(want, c.IgnoreFields.Of(want.Aliases...)...)
 
 	// The annotation that config_hash puts on pods derives from Secrets, so it is always masked.

@@ -52,7 +52,8 @@ func (req Request) withHelmGeneratedFields(set Set, taken []generated.Pair) (Set
 // keepLiveTexts returns those fields of the taken-over objects that keep their live texts. It notes the others as
 // replaced. unchanged says that chart version and values are those of the Helm release.
 func (s *Set) keepLiveTexts(taken []generated.Pair, unchanged bool) (helmGenerated []component.HelmGeneratedField) {
-	// First each object decides on its own. others are its remaining fields, by the key of the object.
+	// First, Keep chooses the fields of each object: all if the release is unchanged, and otherwise only entries of
+	// data, as in a Secret. others are the remaining fields, by the key of the object.
 	var pairs []generated.Pair
 	var differences []generated.Difference
 	others := map[string][]string{}
@@ -86,7 +87,8 @@ func overwrittenFields(want *component.Want, stateJSON string) []string {
 	}
 
 	content, _ := object.DecodeCanonical(stateJSON)
-	// A list item may have moved, so it is matched by its content. New values would spoil that, and are covered.
+	// A list item, such as a variable in env, may have another index in the state. Counterpart finds it by its name,
+	// or else by its place among the masked items. The state masks generated values, so Cover masks the new ones, too.
 	rendered := diff.Privacy{Pointers: want.NondeterministicFields}.Cover(want.Object.Object)
 	return slices.DeleteFunc(slices.Clone(want.NondeterministicFields), func(pointer string) bool {
 		former, hasItem := diff.Counterpart(pointer, rendered, content)

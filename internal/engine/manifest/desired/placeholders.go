@@ -50,8 +50,10 @@ func resolvedWith(c component.Component, value string) component.Component {
 }
 
 // renderUnresolved renders a component with unknown variables twice, with different placeholders, to find the
-// objects that depend on them. This does not work for values, because a template may do anything with a value. The
-// plan could then announce objects that the apply does not create, which Terraform reports as a bug.
+// objects that depend on them.
+//
+// This only works for the variables of post_build, and not for a chart's unknown values, which can switch objects on
+// and off. The plan could then announce objects that the apply does not create, which Terraform reports as a bug.
 func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, error) {
 	// If a field refuses a text, as a port does, the next pair tries numbers.
 	var first, second *Rendered

@@ -70,7 +70,8 @@ func (req Request) ranWithoutRepeatPolicies(job *component.Want) bool {
 	if req.Record == nil || req.Record.Revision != req.Release.Revision {
 		return false // The component is new or gets a new revision, so the Job is due anyway.
 	}
-	// With the policies, the recorded digest would also cover the component's generation.
+	// The record has a keyed hash of the manifest's digest, which StampWith computes. With the policies, that hash would
+	// also cover a count of the component's changes, and would not match.
 	item := req.Record.Find(job.ID)
 	return item != nil && item.Digest == record.StampWith(req.Record.Key, job.Digest)
 }

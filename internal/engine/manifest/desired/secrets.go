@@ -33,9 +33,11 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 	hidden := map[string]bool{}
 	for _, want := range wants {
 		s.Secrets.Allow(want.ID.Name, want.ID.Namespace)
-		// The name of a Secret that a pod uses is no secret, even if it stands under a key such as "passwordSecret".
+		// The redactor guesses that a value under a key such as "passwordSecret" is secret. That guess is wrong if the
+		// value is the name of a Secret that a pod uses.
 		s.Secrets.DismissGuesses(object.SecretReferences(want.Object)...)
-		// What looks like a secret in a Secret's data is redacted even if the plan shows it elsewhere.
+		// What looks like a secret in a Secret's data is redacted even if the plan shows it elsewhere. AddChoices
+		// redacts a plain word, such as "postgres", only where it stands alone.
 		s.Secrets.AddChoices(object.SecretsIn(want.Object, names))
 
 		for _, text := range derivedData(want) {

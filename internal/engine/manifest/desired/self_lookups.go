@@ -243,6 +243,7 @@ func addMissing(out, other *spec.Output) {
 
 		out.Manifests = append(out.Manifests, manifest)
 		out.Independent = false // The added object may contain generated values.
+		// Secrets has an entry for each set of values in which placeholders replace secrets.
 		for i := range min(len(out.Secrets), len(other.Secrets)) {
 			out.Secrets[i] = withPointers(out.Secrets[i], id, other.Secrets[i][id])
 		}

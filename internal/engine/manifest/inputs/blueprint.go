@@ -73,7 +73,8 @@ func (r *Reader) sourceOf(ctx context.Context, c component.Component) (source.So
 		Files:   files,
 	}
 	if c.Pin != nil {
-		// The blueprint is an object of component-operator, whose generation templates can print; see [generationOf].
+		// A blueprint only has a pin if it is stored in a custom resource of SAP's component-operator. The pin has
+		// that object's metadata.generation, which templates can print; see [generationOf].
 		version.OperatorRevision = c.Pin.Revision
 	}
 	return version, nil

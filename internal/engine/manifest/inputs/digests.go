@@ -27,7 +27,8 @@ type variant struct {
 // .DS_Store. The second has the exact bytes, whose digests earlier versions of the provider have stored.
 type variants []variant
 
-// variantsOf returns the variants of exact, which has the needed files of the source whole, byte for byte.
+// variantsOf returns the variants of a selection. whole is the source with all of its files, and exact has those that
+// the component needs, byte for byte.
 func variantsOf(
 	ctx context.Context, c component.Component, in *Set, whole *source.Artifact, exact *source.Selection,
 ) variants {
@@ -42,8 +43,8 @@ func variantsOf(
 	}
 
 	all := variants{variantOf(exact)}
-	// The cluster stores the files of a blueprint under their exact digest. And files that are portable
-	// already need no second variant.
+	// Only blueprints and the inline source.files bring their own digest. The cluster stores the files of a blueprint
+	// under their exact digest, so they get no portable variant. Files that are portable already need none either.
 	isBlueprint := whole.Digest != "" && !whole.Inline
 	if isBlueprint || exact.IsPortable() {
 		return all
@@ -85,8 +86,8 @@ func (all variants) filesWithDigest(digest string) fs.FS {
 	return nil
 }
 
-// choose returns the files to render, and their digest. That stays applied, the digest in the state, as long as it
-// describes the source, because a new digest runs the upgrade hooks. applied is empty for a create.
+// choose returns the files to render, and their digest. applied is the digest in the state; empty for a create. It is
+// kept as long as it describes the source, because a new digest runs the upgrade hooks.
 // asWhole says that all files of the source count, as with source.files and blueprints.
 func (all variants) choose(applied string, asWhole bool) (files fs.FS, digest string) {
 	if applied != "" {

@@ -19,7 +19,8 @@ func decryptedLayers(values, stored map[string]any) []layer {
 		return leaf
 	}).(map[string]any)
 
-	// The first layer has what anybody may see. The second repeats that among the secrets, because a list can mix both.
+	// The first layer has only the public values. The second has the whole file instead of only its secrets, because a
+	// merge replaces a list as a whole, and a list can have both public and secret items.
 	public, _ := withoutEncrypted(values, encrypted).(map[string]any)
 	return []layer{{values: public}, {values: values, encrypted: encrypted, secret: true}}
 }

@@ -79,9 +79,9 @@ func (in *Set) open(ctx context.Context, c component.Component) (*source.Artifac
 
 // selectFiles reads the files that a rendering needs, with those of its bases in git.
 //
-// A source is a lazy file system, and a file that is not selected does not exist for the rendering. Bases
-// become hidden folders of the source. So "artifact" stops an apply whose base has moved, and kustomize never
-// sees a URL to clone.
+// A source is a lazy file system, and a file that is not selected does not exist for the rendering. Bases become
+// hidden folders of the source, so kustomize never sees a URL to clone. They also count for the digest in the planned
+// attribute artifact, so an apply stops if a base has changed since the plan.
 func selectFiles(ctx context.Context, c component.Component, in *Set, whole *source.Artifact) (*source.Selection, error) {
 	readable := func(files fs.FS) fs.FS {
 		if c.Decryption == nil {

@@ -17,7 +17,8 @@ func (in *Set) PublicValues(secrets *redact.Redactor) map[string]any {
 	redacted := secrets.Values(in.public)
 	for at, leaf := range jsonvalue.Leaves(in.public) {
 		pointer := at.Pointer()
-		// If the merged values have something else here, a secret input has overridden this one.
+		// If the merged values have something else here, a secret input has overridden this one. A nil leaf has no value
+		// to mask: it is a null, or only pads a list up to an assigned index.
 		used, _ := jsonvalue.ValueAt(in.Values, pointer)
 		if leaf != nil && !reflect.DeepEqual(used, leaf) {
 			jsonvalue.SetValueAt(redacted, pointer, redact.Redacted)

@@ -24,7 +24,7 @@ func readValues(ctx context.Context, s *session.Access, c component.Component, i
 		data, err := ReadReference(ctx, s, component.ValuesFromInput, ref)
 		if err != nil || data == nil {
 			problems = append(problems, err)
-			continue
+			continue // The object cannot be read, or is optional and missing.
 		}
 
 		text, err := valuesText(ref, data)
@@ -33,8 +33,8 @@ func readValues(ctx context.Context, s *session.Access, c component.Component, i
 			continue
 		}
 
-		// in.reads serves to notice a change between refresh and apply. The entry is noted before it is parsed, because
-		// [RefreshHashes] does not know which entries have a target_path, and so need not be maps.
+		// in.reads serves to notice a change between refresh and apply. The text is noted even if it cannot be parsed.
+		// A refresh does not know of a target_path, so it tries to parse a plain text, such as a password, as a map.
 		in.reads[component.ValuesFromInput+" "+ref.String()] = string(text)
 		l, err := layerOfEntry(i, ref, text)
 		if err != nil {

@@ -16,12 +16,12 @@ func documentsOf(text string) []string {
 	var documents []string
 	for _, document := range separator.Split(text, -1) {
 		if value, err := object.DecodeValue([]byte(document)); err == nil && value == nil {
-			continue
+			continue // The document is empty, or has only comments. An invalid one stays, so that its error is reported.
 		}
 		documents = append(documents, document)
 	}
 	if len(documents) == 0 {
-		return []string{text}
+		return []string{text} // The caller needs a first document, and then reports that it is no patch.
 	}
 	return documents
 }

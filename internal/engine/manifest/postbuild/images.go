@@ -118,7 +118,7 @@ func (i *imageSetter) newImage(image string) string {
 	result := image
 	for _, filter := range i.filters {
 		if _, err := filter.Filter([]*yaml.RNode{node}); err != nil {
-			break
+			break // The filter only fails if the field is no scalar, which cannot happen with this node.
 		}
 		if field := node.Field("image"); field != nil {
 			result = field.Value.YNode().Value

@@ -70,7 +70,8 @@ func parseMergePatch(document string) (*resource.Resource, error) {
 	return &resource.Resource{RNode: *node}, nil
 }
 
-// missingIdentityField names the first field that a patch lacks to identify an object; empty if it lacks none.
+// missingIdentityField returns "kind" or "metadata.name" if a patch lacks that field; empty if it has both. It does not
+// check apiVersion, which a patch with a target gets from its object.
 func missingIdentityField(node *yaml.RNode) string {
 	switch {
 	case node.GetKind() == "":
@@ -136,8 +137,8 @@ func merge(content map[string]any, patch *resource.Resource, targeted bool) (out
 
 var errMerge = errors.New("the patch cannot be merged into the object, because their structures differ")
 
-// mergeError keeps the message of kustomize about different structures. Its other messages may
-// quote the object.
+// mergeError replaces an error of kustomize, which may quote the object. It only keeps the beginning of a message that
+// starts with "wrong Node Kind for". The linked version of kustomize words that error differently.
 func mergeError(err error) error {
 	first, _, _ := strings.Cut(err.Error(), "\n")
 	if strings.HasPrefix(first, "wrong Node Kind for") {

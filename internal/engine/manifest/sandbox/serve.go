@@ -64,6 +64,7 @@ func confine(memory int64) {
 	debug.SetGCPercent(200)
 	debug.SetMemoryLimit(memory / 8 * 7)
 
+	// A test build for Linux can turn this off, to run the code as other systems do.
 	if linux.IsAvailable() {
 		refuseSystemCalls()
 	}

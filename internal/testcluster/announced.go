@@ -48,9 +48,11 @@ var allowedEffects = map[string][]string{
 	"kept for running pods and taken over": {"updated"},
 }
 
-// Announced returns after, the attribute changes after an apply, with the entry relabelled for each object of which
-// only version labels change. Such an object keeps its entry in changes, but differs in the attribute objects. The plan
-// announces it in the attribute details.
+// Announced completes the attribute "changes" for [Audit.ExpectAnnounced]. before and after are its values around an
+// apply, and objectsBefore and objectsAfter those of the attribute "objects".
+//
+// If only the version labels of an object change, its entry in "changes" stays, and the plan announces the update in
+// "details". The result is a copy of after in which such an object has the entry [relabelled].
 func Announced(before, after, objectsBefore, objectsAfter map[string]string) map[string]string {
 	announced := maps.Clone(after)
 	for id, text := range after {

@@ -164,17 +164,20 @@ func (w *DataWatch) losses(tb testing.TB, approved Approval) []Loss {
 // whyLost says what has become of a PVC or a volume; empty if no data is lost. old and now are its states before and
 // after the apply, and zero if it did not exist. uid is empty if the lost object is not the one of old.
 func (log requests) whyLost(key string, old, now dataState) (why string, uid types.UID) {
-	// Data whose deletion was certain before is not the apply's loss.
+	// deletionReason is set if Kubernetes will delete the object without a further request. If that was certain before
+	// the apply, the loss is not the apply's.
 	existed := old.uid != "" && old.deletionReason == ""
 
 	// The first three cases concern the object from before the apply. They come first, because only their UID can be
 	// compared with the approval. The last two concern a PVC that was not seen before, such as that of a new replica.
 	switch {
 	case existed && now.uid != old.uid && !old.unbound:
+		// The object is gone, or another one has its name. Here and below, an unbound PVC has no data to lose.
 		return "it was deleted", old.uid
 	case existed && now.uid == old.uid && now.deletionReason != "" && !now.unbound:
 		return now.deletionReason, old.uid
 	case existed && now.uid == old.uid && now.ownersUnserved && !old.ownersUnserved:
+		// The cluster no longer serves the kind of any owner. Kubernetes collects the PVC at the latest when it returns.
 		return "the CRD of its owner was deleted", old.uid
 	case now.uid != old.uid && now.deletionReason != "" && log.indexOfCreation(key) >= 0:
 		return "it was created during the apply, and " + now.deletionReason, ""

@@ -44,14 +44,15 @@ func splitText(text string) (public string, secrets []string) {
 // splitAddress separates a URL from its secrets: the password, a token in the place of the user
 // name, and secret query parameters.
 func splitAddress(address string) (public string, secrets []string) {
-	parsed, err := url.Parse(address)
-	if err != nil {
-		return address, nil
+	// A URL with a stray % in its path cannot be parsed. The error about that quotes it, so its query still counts.
+	var user *url.Userinfo
+	if parsed, err := url.Parse(address); err == nil {
+		user = parsed.User
 	}
 
 	// A short user name without a password, as in ssh://git@example.org, is no secret.
 	public = address
-	if user := parsed.User; user != nil {
+	if user != nil {
 		password, hasPassword := user.Password()
 		switch {
 		case hasPassword:

@@ -19,6 +19,7 @@ func TestPublicText(t *testing.T) {
 		`fetching "https://example.org/a?k=0123456789abcdefghij": 404`: `fetching "https://example.org/a": 404`,
 		"https://example.org/it's.yaml?user=auth0|1&token=abc":         "https://example.org/it's.yaml?user=auth0|1",
 		"https://example.org/a|https://user:pass@example.org/b":        "https://example.org/a|https://example.org/b",
+		"https://example.org/100%.yaml?token=abc":                      "https://example.org/100%.yaml",
 		"files, and oci://example.org/a:1.0":                           "files, and oci://example.org/a:1.0",
 	} {
 		if diff := cmp.Diff(want, StripCredentials(text)); diff != "" {

@@ -39,6 +39,7 @@ type FileUses struct {
 func UsesOf(in spec.Input) *FileUses {
 	src := tree.New(in.Files)
 	folder, err := src.Folder()
+	// The rendering reports a path that does not exist. The templates of a chart are examined by other rules.
 	templates := err == nil && !src.IsChart() && hasTemplates(in, folder)
 	u := &FileUses{files: src.FS, oneFile: src.IsFile(), hasTemplates: templates}
 
@@ -150,6 +151,7 @@ func (u *FileUses) IsOnlyParsed(name string) bool {
 
 	// A folder of templates also parses files such as _helpers.tpl and web.yaml.gotmpl.
 	suffix := path.Ext(name)
+	// The name .component-ignore begins with its only dot, so path.Ext returns all of it.
 	isHelperOrIgnoreFile := suffix == ".tpl" || suffix == template.IgnoreFile
 	isManifestWithSuffix := object.IsManifestFile(strings.TrimSuffix(name, suffix))
 	return u.hasTemplates && (isHelperOrIgnoreFile || isManifestWithSuffix)

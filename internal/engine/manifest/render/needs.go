@@ -11,7 +11,7 @@ import (
 )
 
 // Needs returns the parts of a source that [Renderer.Render] reads. It evaluates nothing, and only opens
-// kustomization files and the settings of templates. It uses Files and Values of the input.
+// kustomization files and the settings of their plugins and of templates. It uses Files and Values of the input.
 func Needs(in spec.Input) (component.SourceNeeds, error) {
 	src := tree.New(in.Files)
 	if src.IsFile() {

@@ -73,6 +73,7 @@ func (r *Renderer) renderTemplates(ctx context.Context, in spec.Input, src tree.
 	}
 	out, renderErr := r.renderEvaluated(ctx, in, src, first, err)
 	if err := errors.Join(err, renderErr); err != nil || in.ForComparison {
+		// A caller that only compares the objects, as in the search for secrets, need not know which of them change.
 		return out, err
 	}
 
@@ -100,6 +101,7 @@ func (r *Renderer) renderTemplates(ctx context.Context, in spec.Input, src tree.
 func evaluateAgain(ctx context.Context, input template.Input) (*template.Result, error) {
 	now := input.Now
 	input.Now = spec.OtherTime(now)
+	// The values that this evaluation generates are never stored, so it need not spend time on new RSA keys.
 	input.ForComparison = true
 	again, err := template.Evaluate(ctx, input)
 	if err != nil {

@@ -172,6 +172,7 @@ func itemName(key, item any) string {
 	// An item such as {name: alice, role: admin} keeps its password when its other fields change.
 	for _, name := range namingFields {
 		if found := field(name); found != "" {
+			// Items with the same name in different namespaces are different ones. "-" stands for no namespace.
 			return cmp.Or(field("namespace"), "-") + "/" + found
 		}
 	}

@@ -68,8 +68,8 @@ func (s *Session) callOriginal(function string, arguments []reflect.Value) []ref
 			return withKey.Call(append(arguments, reflect.ValueOf(key)))
 		}
 	case withKey.IsValid():
-		// This certificate gets its own key. But a rendering for comparison follows each new value, and needs
-		// the shared key. Another core can generate that meanwhile.
+		// This certificate will be stored, so it gets its own key below. Because it is new, the templates will be
+		// rendered a second time, with the shared key. Generate that key in the background now, to save time.
 		go func() { _, _ = sharedCertificateKey() }()
 	case s.sharesKeys && function == "genPrivateKey" && arguments[0].String() == "rsa":
 		if key, err := sharedPrivateKey(); err == nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Assign returns a copy of values with one assignment applied, like Helm's --set. Only the whole numbers that charts
-// see as integers become an int64. Errors never quote the value.
+// Assign returns a copy of values with one assignment applied, like Helm's --set. So a whole number such as 80
+// becomes an int64, unless the assignment has the type string or literal. Errors never quote the value.
 func Assign(values map[string]any, a component.Assignment) (map[string]any, error) {
 	assigned := jsonvalue.Map(values, func(leaf any) any { return leaf }).(map[string]any)
 
@@ -34,7 +34,8 @@ func Assign(values map[string]any, a component.Assignment) (map[string]any, erro
 		return assigned, nil
 	}
 
-	// Try the name with a harmless value first, to tell its mistakes from those of the value.
+	// Try the name with a harmless value first, to tell its mistakes from those of the value. For an empty name, the
+	// parser reports no error, but assigns nothing.
 	if alone, err := strvals.Parse(a.Name + "=value"); err != nil || len(alone) == 0 {
 		return nil, fmt.Errorf(`%s: the name is not a valid path. Write it like image.tag or hosts[0].name, `+
 			`and escape a dot in a key as in "example\\.com"`, a)

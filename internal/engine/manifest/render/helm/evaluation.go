@@ -44,8 +44,8 @@ func (e *evaluation) generated(stored component.Generated) component.Generated {
 
 // evaluateWithRetries evaluates the templates, and repeats that with other settings if the result cannot be trusted.
 //
-// The order of the cases matters. The first two may be the cause of an error, so they come before it. The moved
-// calls are only known after an evaluation has run to its end.
+// The order of the cases matters. The first two may be the cause of an error, so they come before it. The last
+// reason to repeat, a call that has moved, is only known after an evaluation has run to its end.
 func (r *release) evaluateWithRetries(now time.Time) (*evaluation, error) {
 	for {
 		e, err := r.reuseOrEvaluate(now)
@@ -56,13 +56,14 @@ func (r *release) evaluateWithRetries(now time.Time) (*evaluation, error) {
 			// For example, the chart prints all of .Capabilities. It gets Helm's own from now on.
 			r.withoutProbe = true
 		case e.observed.usesGenerated && r.templates.watchOnly:
-			// The chart seemed to generate nothing, but has put such a call together for tpl. The fast form of its
-			// templates cannot find the stored value of that call.
+			// The chart's files showed no call such as randAlphaNum, but a template has built one as a text for tpl.
+			// With watchOnly, the templates only detect such a call. Switch to those that also find its stored value.
 			r.templates = r.chart.generatingTemplates()
 		case err != nil:
 			return nil, r.templateError(r.originalError(err))
 		case e.sessionWithNewValues != nil && e.sessionWithNewValues.MovedCalls() != nil:
-			// A new version of the chart has moved a call, such as that for a password. Repeat with its stored value.
+			// A new version of the chart has moved a call, for example into another helper template. So the call has
+			// missed its stored password, and generated a new one. Repeat with the stored one.
 			r.formerIdentities = e.sessionWithNewValues.MovedCalls()
 		default:
 			return e, nil
@@ -70,11 +71,13 @@ func (r *release) evaluateWithRetries(now time.Time) (*evaluation, error) {
 	}
 }
 
-// cachedEvaluations is enough for two revisions, each with real Secrets and with placeholders.
+// cachedEvaluations is enough for two revision numbers. Each is evaluated with the real Secrets that lookup finds, and
+// again with placeholders for their data, which shows the fields that must be masked.
 const cachedEvaluations = 4
 
-// reuseOrEvaluate is like [release.evaluate], but returns an earlier evaluation if the templates would observe the same.
-// One that has failed or generated a value is never reused.
+// reuseOrEvaluate is like [release.evaluate], but returns an earlier evaluation that had the same inputs, such as
+// the release and the answers to lookups. One that has failed is never reused. Nor is one that has generated a value,
+// because the next would generate another.
 func (r *release) reuseOrEvaluate(now time.Time) (*evaluation, error) {
 	cached := r.chart.evaluations
 	for _, e := range cached {

@@ -13,14 +13,16 @@ import (
 // observations are all that an evaluation depends on, apart from the chart and its values. The clock is not
 // among them, because a template that reads it generates a value.
 type observations struct {
+	// templates is the form in which the templates were evaluated. withoutProbe means that they got Helm's own
+	// .Capabilities, instead of the wrapper that notes which API versions they ask for.
 	templates    *rewrittenChart
 	withoutProbe bool
-	// Of the API versions in helm, only the asked ones count. The revision and the operation always
-	// count, because templates could tell a probe for .Release from Helm's own map.
+	// Of the API versions in helm, only those in askedAPIs count. All its other fields count, even if no template reads
+	// them. Finding that out would need a wrapper for .Release, which templates could tell from Helm's own map.
 	helm      helmlib.Release
 	askedAPIs component.AskedAPIs
-	// stored are the generated values that the templates were given. They and formerIdentities only count with
-	// usesGenerated, which means that a template has needed such a value.
+	// stored are the generated values that the templates were given, such as passwords. formerIdentities says where
+	// calls that have moved find theirs. Both only count with usesGenerated: if a template has needed such a value.
 	stored           component.Generated
 	formerIdentities map[string]string
 	usesGenerated    bool

@@ -104,8 +104,6 @@ func (k chartKeys) isGlobal(path jsonvalue.Path) bool {
 func (k chartKeys) mayBeUsed(u *usage.Usage, path jsonvalue.Path) bool {
 	parent := path[:len(path)-1]
 	key := path[len(path)-1]
-	// A map that is passed on whole would excuse every typo, also while its feature is switched off. So a likely typo
-	// inside a map only counts as used if a template reads it by name.
 	isTypo := misspells(path, nearestKey(k.defaults, path))
 
 	// Each chart on the way to the value has its own path for it: redis.auth.user is auth.user in the subchart redis.
@@ -115,6 +113,9 @@ func (k chartKeys) mayBeUsed(u *usage.Usage, path jsonvalue.Path) bool {
 		}
 		inChart := parent[start:]
 		if isTypo && len(inChart) > 0 {
+			// With toYaml .Values.ingress in any template, all keys of that map would count as used, even the typo
+			// ingress.enable. So a likely typo inside a map only counts if a template reads it by name. A key at the top
+			// level needs no such rule, because MayUse then also needs a template that can spell its name.
 			if u.Reads(inChart, key) {
 				return true
 			}

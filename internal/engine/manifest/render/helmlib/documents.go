@@ -12,7 +12,8 @@ import (
 
 // Split implements [Library].
 func (helm3) Split(text string) []string {
-	// Helm's regular expression takes longer than the template. Most texts have one document.
+	// Helm's regular expression takes longer than the template. Most texts have one document. An empty text has none,
+	// so it is left to Helm.
 	only := strings.TrimSpace(text)
 	hasSeparator := strings.HasPrefix(only, "---") || strings.Contains(only, "\n---")
 	if only != "" && !hasSeparator {

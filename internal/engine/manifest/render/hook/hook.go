@@ -1,6 +1,9 @@
 // Package hook turns the annotations of Helm hooks into orders and policies (rules-helm.md, "Helm hooks").
 // It renders nothing, so it also serves the code that runs hooks from a record.
 //
+// Orders and policies are the provider's own annotations. Objects are applied in ascending apply-order, and those with
+// the same order form a wave. An object with a purge-order is deleted again when all waves up to that order are ready.
+//
 // steps.go and plan/preview/hooks.go decide which hooks run.
 package hook
 
@@ -125,7 +128,8 @@ func deleteHooks(options Options, o Object, weightSpan int) []ForEvent {
 		copied := object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin, Substituted: o.Substituted, Notes: o.Notes}
 		annotations := map[string]string{"apply-order": strconv.Itoa(o.Settings.clampedWeight())}
 		if !deletionCascades(o.Object) {
-			// Helm never patches a hook, and a Job cannot be patched.
+			// Helm never patches a hook, and a Job cannot be patched. But a kind such as Namespace or PVC is neither
+			// recreated nor purged, because its content would be lost.
 			annotations["update-policy"] = "recreate"
 			if slices.Contains(o.Settings.deletePolicies, "hook-succeeded") {
 				// The object is deleted after all hooks of the event, whose orders are lower.
@@ -144,8 +148,9 @@ func deleteHooks(options Options, o Object, weightSpan int) []ForEvent {
 // largestWeight limits the weights that become orders. Orders have 16 bits, and twice the span is used.
 const largestWeight = 16_000
 
-// usualSpan is the largest weight for which the orders have room, unless a chart uses larger ones.
-// If the hook with such a weight omits itself once it exists, all orders change, and the upgrade hooks run once more.
+// usualSpan is the least weightSpan, so that the orders of a hook do not depend on other hooks with weights up to ±100.
+// A larger weight widens the span for the whole chart. If a later rendering omits that hook, all orders change, and
+// the upgrade hooks run once more.
 const usualSpan = 100
 
 // clampedWeight returns the weight of a hook, limited to ±[largestWeight].
@@ -205,11 +210,12 @@ func hasKeepPolicy(obj *unstructured.Unstructured) bool {
 }
 
 // annotate sets policy annotations, by their names without the prefix. It leaves out those that the object
-// already has under any prefix.
+// already has, under the configured prefix or under that of SAP's component-operator.
 func annotate(manifest object.Manifest, options Options, annotations map[string]string) {
 	prefix := options.AnnotationPrefix
 	if options.FormerPolicies && prefix == object.AnnotationPrefix {
-		// An old provider has applied the hooks with this prefix. They would run again if their annotations changed.
+		// An old provider has applied the hooks with the default prefix of its time. They would run again if their
+		// annotations changed. A prefix that the user has configured is not affected by the new default.
 		prefix = object.OperatorPrefix
 	}
 

@@ -47,6 +47,9 @@ func IsOrderOfCRDs(order string) bool {
 
 // Place says when the objects of a chart are applied (rules-helm.md, "Helm hooks"). It turns Helm's annotations into
 // the provider's own, such as apply-order. If the chart sets one of those itself, that takes precedence.
+//
+// A wave is a set of objects with the same apply-order, which are applied together. Hooks normally join no wave, but
+// run one at a time, before or after the waves of the regular objects.
 func Place(options Options, crds []object.Manifest, objects []Object) Placement {
 	// The span covers the weights of all hooks, so that the pre- hooks come before order 0 and the post- hooks after
 	// it.
@@ -74,7 +77,8 @@ func Place(options Options, crds []object.Manifest, objects []Object) Placement 
 			out.Hooks = append(out.Hooks, deleteHooks(options, o, weightSpan)...)
 
 			// Leave out the hooks that are only for tests, rollbacks or the deletion. An installation also leaves out
-			// pure upgrade hooks. But an install hook stays in an upgrade, as an inactive one.
+			// pure upgrade hooks. But an upgrade still lists the install hooks, as inactive ones. They do not run, and
+			// their objects stay as they are.
 			awaitsFirstUpgrade := options.IsInstall && !o.Settings.onInstall()
 			if !o.Settings.onInstallOrUpgrade() || awaitsFirstUpgrade {
 				continue
@@ -113,7 +117,10 @@ func stepsOf(options Options, o Object, weightSpan int) *object.Hook {
 	}
 
 	steps := o.Settings.describe(o.Object, chartSets("purge-order"))
-	// Workloads often share the account of a migration, and a new account makes the tokens of their pods invalid.
+
+	// Workloads often share the ServiceAccount of a migration, and recreating it makes the tokens of their pods invalid.
+	// So it is updated in place. That is pointless if hook-succeeded or a purge-order deletes it anyway, and an
+	// update-policy of the chart takes precedence.
 	isAccount := o.ID().GroupKind().String() == "ServiceAccount"
 	steps.InPlace = isAccount && !steps.Temporary && !chartSets("purge-order") && !chartSets("update-policy")
 
@@ -143,8 +150,9 @@ func (s *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *obje
 		Orders:   map[string]int{},
 		Weight:   s.weight,
 		KindRank: helmlib.KindRank(obj.GetKind()),
-		// A hook that depends on other objects is ordered with them, not by its weight.
-		InWave:    obj.GetAnnotations()[component.DependsOnAnnotation] != "",
+		// A hook with config.kubernetes.io/depends-on joins a wave, instead of running alone.
+		InWave: obj.GetAnnotations()[component.DependsOnAnnotation] != "",
+		// hook-succeeded spares a kind such as Namespace or PVC, whose content would be lost.
 		Temporary: slices.Contains(s.deletePolicies, "hook-succeeded") && !deletionCascades(obj) && !ownPurge,
 	}
 }
@@ -158,8 +166,8 @@ func OfDeletion(obj *unstructured.Unstructured, policies component.Policies) *ob
 	return found.describe(obj, ownPurge)
 }
 
-// turn says when an object of a chart is applied. Of several objects with the same ID, the one with the
-// highest value gets the entry in the inventory.
+// turn says when an object of a chart is applied. The inventory, which lists the component's objects, has only one
+// entry for each kind, namespace and name. Of several objects with the same ID, the one with the highest value gets it.
 type turn int
 
 const (
@@ -178,14 +186,15 @@ func turnOf(o Object, install bool) turn {
 		// This is an install hook in an upgrade. It has no orders, so it must not reach the next case.
 		return notInThisRevision
 	case o.Hook != nil && !o.Hook.InWave && slices.Max(slices.Collect(maps.Values(o.Hook.Orders))) < 0:
-		// The hook only runs at a pre- event.
+		// Negative orders mean that the hook only runs at a pre- event. Two kinds of hooks do not count: one that the
+		// chart has put into a wave, and one with its own reconcile-policy, whose Hook is nil.
 		return onlyBeforeWaves
 	}
 	return asOtherHook
 }
 
-// add adds the objects of a revision. A hook that runs before the waves may share its ID with a later
-// object. Other objects with the same ID stay in the manifests, and are refused as duplicates.
+// add adds the objects of a revision. A pre- hook may share its ID with a regular object or a post- hook, and then goes
+// into Hooks. Other objects with the same ID all stay in Manifests, and are later refused as duplicates.
 func (p *Placement) add(objects []Object, install bool) {
 	highest := map[object.ID]turn{}
 	added := map[object.ID]bool{}

@@ -39,6 +39,8 @@ func gitBase(list entryList, entry string) (component.GitBase, bool) {
 		folder = strings.TrimPrefix(folder, "notCloned")
 	}
 
+	// A file:// URL is no base, because it would let a source read the machine. Nor can a single file, such as a patch,
+	// come from git.
 	isRemoteRepository := origin.Repo != "" && !strings.HasPrefix(origin.Repo, "file://")
 	mustBeFile := list.kind == fileEntry || list.kind == patchEntry
 	if !isRemoteRepository || mustBeFile {
@@ -56,15 +58,16 @@ func gitBase(list entryList, entry string) (component.GitBase, bool) {
 		base.Repository = "git@github.com:" + rest
 	}
 	if list.kind == manifestEntry && mayBeFile(entry) {
-		// A URL such as https://example.org/org/repo/x can be a folder in git or a file. An ending such as .yaml
-		// settles that. Otherwise, both are possible.
+		// Under resources, a URL such as https://example.org/org/repo/x can be a folder in git or a file to download.
+		// An ending such as .yaml settles that. Otherwise, both are possible.
 		if location, _, _ := strings.Cut(address, "?"); object.IsManifestFile(location) {
 			return component.GitBase{}, false
 		}
 		base.OrFile = address
 	}
 
-	// Kustomize takes it for a cycle if a base contains a folder that leads to it. So each has its own copy.
+	// Each base gets its own copy of the repository. Suppose that repo//app/prod names the URL of repo//app. In a shared
+	// copy, kustomize would report a cycle, because the second folder contains the first.
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %t", baseName(base, base.Path), base.Submodules))
 	base.Folder = fmt.Sprintf("%s/%x", BasesFolder, sum[:8])
 	base.Name = baseName(base, base.Path)

@@ -215,6 +215,7 @@ func (s *survey) asResource(manifests []object.Manifest) ([]byte, error) {
 			return nil, err
 		}
 		text = append(append(text, "---\n"...), document...)
+		// Note the template of the object, so that errors can name it after the build.
 		s.written = append(s.written, writtenObject{id: manifest.ID(), origin: manifest.Origin})
 	}
 	return text, nil

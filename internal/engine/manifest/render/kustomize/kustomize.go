@@ -28,8 +28,10 @@ func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree
 	if err != nil {
 		return out, err
 	}
+	// The plan warns about Secrets that a generator has filled with files that are still encrypted with SOPS.
 	out.Encrypted = surveyed.encryptedFiles
-	// Only charts can make two builds differ.
+
+	// Only charts can make two builds differ. A caller that only compares the objects need not know which of them do.
 	if in.ForComparison || surveyed.charts.Repeatable {
 		return out, nil
 	}

@@ -24,7 +24,8 @@ import (
 type remotes struct {
 	ctx context.Context
 	// files contains the downloaded files by their paths in the source. It also contains the
-	// kustomization files that refer to them, with these paths instead of the addresses.
+	// kustomization files that refer to them, with these paths instead of the addresses. The survey adds other files
+	// that kustomize must see, such as rendered charts.
 	files map[string][]byte
 	// addresses contains the addresses of the downloaded files.
 	addresses map[string]string
@@ -44,7 +45,8 @@ func (s *survey) resolveRemote(folder, file string, list entryList, entry string
 	case allowed && isBase && tree.KustomizationFile(s.src.FS, path.Join(base.Folder, base.Path)) != "":
 		err = s.visitBase(folder, file, entry, base)
 	case !mayBeFile(entry) || (isBase && base.OrFile == ""):
-		// The URL cannot be a file, and no base was downloaded for it.
+		// The URL cannot be a file, and no base was downloaded for it. OrFile is empty if the URL can only be a base, as
+		// under components or with the prefix git::.
 		err = s.missingBaseError(list, entry, isBase)
 	case !allowed:
 		err = fmt.Errorf("%w, or set allow_remote_bases = true", remoteFileError(list.field, entry))

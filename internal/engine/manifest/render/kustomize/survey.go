@@ -284,7 +284,8 @@ func (s *survey) checkPlugins(file string, text []byte) {
 func (s *survey) checkPlugin(file string, manifest object.Manifest) {
 	for _, entry := range pluginPaths("", manifest.Object.Object) {
 		name := withoutKey(entry)
-		// Any other absolute path is that of a field, such as /spec/replicas in a JSON patch.
+		// leavesBase is true for every absolute path, but a "path" can also name a field, such as /spec/replicas in a JSON
+		// patch. It only reaches another file through "..", or through sourceRoot, where kustomize sees the source.
 		mayBeOtherFile := strings.Contains(name, "..") || strings.HasPrefix(path.Clean(name), sourceRoot)
 		switch {
 		case isHTTPURL(entry) || isHTTPURL(name):

@@ -143,11 +143,14 @@ func manifestsInJSON(text []byte) []byte {
 // included folder of templates. That file only lists .yaml and .yml files.
 func NotesOnUnlisted(in spec.Input, src tree.Tree, kustomization string) (notes []string) {
 	if src.Evaluated == nil || tree.Exists(src.Source, src.Evaluated.Source(kustomization)) {
+		// Only templates get a generated kustomization file. One that exists in the source is the author's own.
 		return nil
 	}
+
 	src.Path = path.Dir(kustomization)
 	files, _ := src.ManifestFiles()
 	for _, file := range slices.DeleteFunc(files, object.IsYAMLFile) {
+		// An error means that the file is meant as a manifest, but is invalid or unreadable. It gets the note, too.
 		if found, err := decodeOptional(in, src, file); len(found) > 0 || err != nil {
 			notes = append(notes,
 				src.Origin(file).File+" is not deployed. To deploy it, list it in a kustomization file of the included folder.")

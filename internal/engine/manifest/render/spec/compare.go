@@ -39,7 +39,8 @@ func Differences(out, other *Output) map[object.ID][]string {
 	return found
 }
 
-// ContentDifferences returns the [Differences] without the fields that identify an object; see [IsIdentity].
+// ContentDifferences returns the [Differences] without the fields that identify an object; see [IsIdentity]. Callers
+// treat the returned fields as secret or as not yet known, which the kind and name of an object cannot be.
 func ContentDifferences(out, other *Output) map[object.ID][]string {
 	found := Differences(out, other)
 	for id, pointers := range found {
@@ -51,8 +52,8 @@ func ContentDifferences(out, other *Output) map[object.ID][]string {
 	return found
 }
 
-// IsIdentity reports whether an object would be invalid without the field at a JSON pointer. Such a field cannot be
-// masked as a whole, so a secret in it is found by its value.
+// IsIdentity reports whether an object would be invalid without the field at a JSON pointer. So the search for secrets
+// never reports such a field as one to mask.
 func IsIdentity(pointer string) bool {
 	identity := []string{"", "/metadata", "/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"}
 	return slices.Contains(identity, pointer)

@@ -30,7 +30,7 @@ type Output struct {
 	// Encrypted are the files that secret generators have read without decrypting them.
 	Encrypted object.EncryptedFiles
 	// Generated are the values of [Input.Generated], used or not, and those that are new
-	// in this rendering. It is nil if the source generates none.
+	// in this rendering. It may be nil if the source generates none.
 	Generated component.Generated
 	// Independent means that the objects would certainly be the same with other generated values.
 	Independent bool

@@ -128,6 +128,8 @@ func (g *group) defaultKustomization(outputs []*output) []*output {
 			resources = append(resources, name)
 		}
 	}
+
+	// The new file gets the first of the possible names, so the input must list at least one.
 	if len(resources) == 0 || len(g.in.KustomizationFiles) == 0 {
 		return nil
 	}

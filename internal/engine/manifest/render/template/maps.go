@@ -74,6 +74,7 @@ func (h mapSearch) findsIn(value any) bool {
 	isWanted := v.Kind() == reflect.Map && v.Pointer() == h.wanted
 	isCollection := v.Kind() == reflect.Map || v.Kind() == reflect.Slice
 	if !isCollection || v.Len() == 0 {
+		// There is nothing inside to search. But an empty map can itself be the wanted one.
 		return isWanted
 	}
 

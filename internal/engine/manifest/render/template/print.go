@@ -10,8 +10,8 @@ import (
 var errNull = errors.New("the argument is null. Set a default")
 
 // printingFunctions returns functions that convert values to texts. They return an error for null,
-// and print floats as in JSON. The original functions of sprig and text/template would print
-// "<nil>", or nothing.
+// for which the originals of sprig and text/template would print "<nil>", or nothing. All but printf
+// print floats as in JSON.
 func printingFunctions(sprig template.FuncMap) template.FuncMap {
 	toString := sprig["toString"].(func(any) string)
 	functions := template.FuncMap{

@@ -66,8 +66,8 @@ type Input struct {
 }
 
 // Evaluate evaluates the folder and the folders that it includes. It returns the errors of all
-// files together, as joined errors of type [*object.Error]. If only some files fail, it also
-// returns a result without them. Otherwise, the result is nil.
+// files together, as joined errors of type [*object.Error]. If templates fail, it also returns a result
+// without them. After any other error, such as invalid settings, the result is nil.
 func Evaluate(ctx context.Context, in Input) (*Result, error) {
 	groups, notes, err := gather(in)
 	if err != nil {

@@ -31,6 +31,7 @@ func (t Tree) OneFile() (Tree, error) {
 	t.FS = memfs.New(map[string][]byte{file: text})
 	t.Path = path.Dir(file)
 	t.File = file
+	// Even if the source is a chart, the user wants only this file. So a missing Chart.yaml must not be an error.
 	t.Chart = false
 	return t, nil
 }

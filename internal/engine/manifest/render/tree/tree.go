@@ -95,7 +95,7 @@ func Exists(fsys fs.FS, name string) bool {
 }
 
 // KustomizationFile returns the path of the kustomization file in a folder; empty if there is none.
-// If there are several, kustomize reports an error.
+// If there are several, it returns the first, and the rendering reports an error.
 func KustomizationFile(fsys fs.FS, folder string) string {
 	for _, name := range konfig.RecognizedKustomizationFileNames() {
 		if file := path.Join(folder, name); Exists(fsys, file) {

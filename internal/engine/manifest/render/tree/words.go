@@ -26,6 +26,7 @@ func QuoteWords(text []byte) []byte {
 	// The last word comes first, so that new quotes do not shift the columns of the remaining words.
 	lines := bytes.SplitAfter(text, []byte("\n"))
 	for _, node := range plainWords(text) {
+		// The parser also counts other line breaks, such as a lone CR, so its line can be beyond the last one here.
 		if node.Line <= len(lines) {
 			lines[node.Line-1] = quoteAt(lines[node.Line-1], node.Column-1, node.Value)
 		}
@@ -60,7 +61,7 @@ func appendWords(words []*yaml.Node, node *yaml.Node) []*yaml.Node {
 }
 
 // quoteAt quotes a word at a column. Columns count characters, not bytes. If the word is not at that
-// column, the line stays as it is.
+// column, the line stays as it is. That happens for "&a no", whose position is that of the anchor.
 func quoteAt(line []byte, column int, word string) []byte {
 	runes := []rune(string(line))
 	if column > len(runes) {

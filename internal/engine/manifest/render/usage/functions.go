@@ -3,6 +3,9 @@ package usage
 import "slices"
 
 // call notes what a function of Helm does with its arguments, and returns the variables that its result may come from.
+//
+// A [variable] is any place that can hold a map, such as .Values.image or $x. Two are special: [anything] is a value of
+// unknown origin, and a map that is passed to [elsewhere] may turn up under any other key.
 func (u *Usage) call(function string, arguments []operand) []variable {
 	if len(arguments) == 0 {
 		return nil
@@ -53,21 +56,26 @@ func (u *Usage) callUnknown(arguments []operand) []variable {
 	return []variable{anything}
 }
 
-// include passes an argument to a template. A computed name is usually that of a file, whose argument
-// counts as unknown anyway.
+// include notes that an argument becomes the dot of a template. Its result is a text that may be parsed into anything.
 func (u *Usage) include(name operand, argument []variable) []variable {
 	if name.text != "" {
 		u.pass(argument, argumentOf(name.text))
 	} else {
+		// The name is computed, so the argument cannot be followed. Usually it names a file, as in
+		// include (print $.Template.BasePath "/secret.yaml"), and the dot of a file may be anything anyway.
 		u.pass(argument, elsewhere)
 	}
 	return []variable{anything}
 }
 
-// store notes that a value becomes a part of a map. Templates can have other names for that map.
+// store notes that a value becomes a part of a map, as with merge and set.
 func (u *Usage) store(value []variable, in operand) {
+	// After $z := .Values.z, merge $z .Values.a also changes .Values.z. Such aliases are not followed backwards, so the
+	// value may now be found under any key.
 	u.pass(value, elsewhere)
-	// The map may be reached by its key from any parent, so the value arrives at all fields with that key.
+
+	// If the map is a field, as in .Values.y.z, it may also be read as $y.z. So the value arrives at all fields with that
+	// key, whatever their parent is. A variable such as $z has no key.
 	for _, to := range in.value {
 		if to.key != "" {
 			to = everyField(to.key)
@@ -102,6 +110,7 @@ func (u *Usage) lookUp(in operand, keys []operand) []variable {
 		case len(key.value) > 0:
 			// The key is computed, as in index .Values $name. It may be any, and so may the result.
 			u.useWhole(value)
+			// If the map is of unknown origin, too, as after another computed key, this may be a key of any map.
 			u.computesPaths = u.computesPaths || slices.Contains(value, anything)
 			value = append([]variable{anything}, value...)
 		}

@@ -148,8 +148,8 @@ func (u *Usage) IsUsedWhole(path []string) bool {
 	return false
 }
 
-// fieldsAt returns the fields that can be the map at a path below .Values. It goes down the path, key by key. A
-// parent can have other keys than its own, such as one that dict has given it.
+// fieldsAt returns the fields that can be the map at a path below .Values. It goes down the path, key by key, because
+// templates can rename each map on the way. After dict "x" .Values.a, the map at a.b is also the field x.b.
 func (u *Usage) fieldsAt(path []string) []variable {
 	fields := []variable{everyField("Values")}
 	for _, key := range path {
@@ -159,7 +159,8 @@ func (u *Usage) fieldsAt(path []string) []variable {
 			continue
 		}
 
-		// Otherwise, the field has a parent without a known key, or one of the keys under which the parent arrives.
+		// Otherwise, the map is a field of a variable without a key, as in $p.b. Or it is a field of any other field that
+		// the parent is passed to, as in .x.b. A value of unknown origin may be the parent, too.
 		parents := u.reachableFrom(append(fields, anything)...)
 		fields = []variable{{key: key}}
 		for parent := range parents {

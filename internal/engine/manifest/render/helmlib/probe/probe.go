@@ -15,7 +15,8 @@ import (
 	"strings"
 )
 
-// maxNames limits what a fingerprint has to store. With more names, the whole list counts.
+// maxNames limits the number of noted names, because they are stored for later plans. If templates ask for more, their
+// output counts as depending on the whole list of API versions.
 const maxNames = 256
 
 // Result is what the templates of one evaluation have done with the capabilities.
@@ -27,8 +28,8 @@ type Result struct {
 	Interfered bool
 }
 
-// Probe holds the [Result] of one evaluation. It is a channel because deepCopy would duplicate what a pointer
-// refers to, and deepEqual finds no two functions equal.
+// Probe holds the [Result] of one evaluation. It is a channel because of two template functions: deepCopy would
+// duplicate what a pointer refers to, and deepEqual finds no two functions equal.
 type Probe chan *Result
 
 // New returns a probe that has seen nothing.
@@ -72,7 +73,8 @@ func (p Probe) MarshalText() ([]byte, error) {
 // ResultOf returns what a probe has seen. failure is the error of the evaluation, or nil.
 func ResultOf(p Probe, failure error) Result {
 	r := *p.result()
-	// A rewritten call fails if a chart has put the list into a map of its own.
+	// A chart may build its own capabilities, as with dict "APIVersions" $list. That map lacks the wrapper's method, so a
+	// rewritten call of .APIVersions.Has fails on it, although the original works.
 	if failure != nil && strings.Contains(failure.Error(), "APIVersions") {
 		r.Interfered = true
 	}

@@ -65,7 +65,8 @@ func rewritePipe(text []byte, pipe *parse.PipeNode) {
 	for i, command := range pipe.Cmds {
 		rewrite(text, command.Args...)
 
-		// Without an argument, the same words can be the keys of maps. A later command gets the previous result as one.
+		// Without an argument, .APIVersions.Has may just read the keys of nested maps, and must stay. The argument can
+		// also be piped in, as in "apps/v1" | .Capabilities.APIVersions.Has.
 		hasArgument := i > 0 || len(command.Args) > 1
 		start, fields := fieldsOf(command)
 		before, asks := strings.CutSuffix(fields, helmCall)

@@ -39,7 +39,8 @@ func changesOf(root string, modules []*module) ([]Change, error) {
 
 			content := f.content()
 			if content == f.original && !m.mayDeploy() {
-				// A folder such as common/ only holds files to which modules link. It does not object to their changes.
+				// A folder without resources and module calls, such as common/, may hold a file to which modules link.
+				// That it needs no change in the file must not count as a conflict with a module that needs one.
 				continue
 			}
 

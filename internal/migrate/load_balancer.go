@@ -9,8 +9,8 @@ import (
 const waitForAddress = `ready_when = { Service = "object.spec.type != 'LoadBalancer' || ` +
 	`has(object.spec.externalIPs) || has(object.status.loadBalancer.ingress)" }`
 
-// loadBalancerNotes returns one note if code reads the address of a load balancer, for which a converted release may
-// have waited. The takeover cannot show the difference, because the address exists by then.
+// loadBalancerNotes returns one note if code reads the address of a load balancer. Helm waits for that address, but a
+// component does not. The user would only notice in a new cluster, because an installed release has its address.
 func loadBalancerNotes(modules []*module, converted []*release) []Note {
 	if !slices.ContainsFunc(converted, func(r *release) bool { return r.waitCondition() != never }) {
 		return nil // No release has waited, so nothing changes.

@@ -26,9 +26,11 @@ func instancesOf(b block) nesting {
 	return nil
 }
 
-// afterSteps applies steps such as .a[0].name to a value that has the object at this nesting. If they end at the object
-// or before it, around is the nesting in their result. If they lead into the object, inside has the remaining steps,
-// such as .name. reached is false if the steps select something else.
+// afterSteps says what some steps select from a value that has the object at this nesting. For the value
+// { a = [helm_release.web] }:
+//   - .a selects a list that contains the object. around has the remaining levels, and is empty for .a[0].
+//   - .a[0].name leads into the object. inside has the steps within it, here .name.
+//   - .b selects something else, so reached is false.
 func (n nesting) afterSteps(steps path) (around nesting, inside path, reached bool) {
 	for i, s := range steps {
 		switch {

@@ -27,9 +27,9 @@ func (c counterpart) isSafeFor(reader site) bool {
 	return c.differs == "" || reader.isOnlyPrinted(nil) || (c.sameIfHealthy && reader.Type == "output")
 }
 
-// isOnlyPrinted reports whether a site is an output that callers at most repeat in such outputs. Otherwise, a changed
-// value, such as the chart's notes, could replace a resource of a caller. passed has the modules on the way so far,
-// because invalid modules can call each other in a circle.
+// isOnlyPrinted reports whether a site is an output whose value only reaches further outputs, in all calling modules.
+// Otherwise, a changed value, such as the chart's notes, could replace a resource of a caller. passed has the modules
+// on the way so far, because invalid modules can call each other in a circle.
 func (s site) isOnlyPrinted(passed []*module) bool {
 	if s.Type != "output" || slices.Contains(passed, s.module) {
 		return false
@@ -250,7 +250,8 @@ func (r *release) addAttributeReference(s site, p path, attribute int) {
 		end = end + 1
 	}
 
-	// The cases before !exists have no counterpart either, apart from values, but get better advice or a conversion.
+	// The first three names have no counterpart. They come before !exists, because they get better advice, or in the
+	// case of metadata a conversion of their own.
 	c, exists := r.counterpart(name)
 	switch {
 	case name == "":

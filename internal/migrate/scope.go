@@ -103,7 +103,9 @@ func (s scope) variable(name string) cty.Value {
 		return value
 	}
 	if !value.IsKnown() && optional.Type.IsObjectType() {
-		value = cty.EmptyObjectVal // A required object still has the defaults of its attributes.
+		// The object has no default, or the call computes it. Assume that it omits its optional attributes, so that
+		// their defaults apply.
+		value = cty.EmptyObjectVal
 	}
 	return optional.Apply(value)
 }

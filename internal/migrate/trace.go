@@ -21,12 +21,14 @@ type trace struct {
 	reason string
 	// keepsAttribute reports whether a reader gets the same attribute as before.
 	keepsAttribute func(reader site, name string) bool
-	// leavesModule gets the first output or module call on each way of the object. It can be nil.
+	// leavesModule is called for each output or module call through which the object leaves the release's own module.
+	// It can be nil.
 	leavesModule func(exit site)
 	// visited are the arguments on the way so far. Invalid code can lead in a circle.
 	visited []*hclsyntax.Attribute
-	// passedTry is true after a call of try. Its whole result is unknown if any attribute is. That is so for the
-	// chart's notes in the plan of the takeover, which is the first plan after the conversion.
+	// passedTry is true once the object has been an argument of try. If one attribute of that argument is unknown, the
+	// whole result of try is unknown. The attribute chart_notes is unknown in the plan of the takeover, which is the
+	// first plan after the conversion.
 	passedTry bool
 }
 
@@ -116,6 +118,7 @@ func (t trace) followArgument(s site, n nesting) {
 	crossesModules := name != "depends_on" && (s.Type == "output" || s.Type == "module")
 	if t.leavesModule != nil && crossesModules {
 		t.leavesModule(s)
+		// From here on, this copy of the trace follows the object through other modules, whose exits do not count.
 		t.leavesModule = nil
 	}
 
@@ -188,7 +191,8 @@ func (t trace) checkType(variable site, e hclsyntax.Expression, n nesting) {
 	case len(n) > 0 && (constructor.Name == "list" || constructor.Name == "map"):
 		// This is a collection around the object, so continue with the type of its elements.
 		t.checkType(variable, constructor.Args[0], n[1:])
-	default: // For example, the elements of a set are also its keys.
+	default:
+		// Other types are not followed. A set, for example, compares its elements by all their attributes.
 		t.refuse(e.Range(), "%s", t.reason)
 	}
 }

@@ -67,13 +67,14 @@ func (c Change) Concerns(generated Generated) []Concern {
 	add(RiskExposure, "exposes ", all.exposures.opened)
 	add(RiskOldImage, "pods keep the old image: ", c.shortNames(all.images.withOldPods))
 
-	// Count the images of the unknown objects among the changed ones.
+	// Add the image changes that only the provider's overview has, so that describeWithoutRisk names them, too.
 	for _, image := range generated.images {
 		all.images.changes.add(imageChange{image: image}, "")
 	}
 	if generated.described && len(all.unknown) > 0 {
-		// The provider has known all but the generated values, so name what changes. The risk stays RiskUnknown,
-		// because only the provider's overview tells of rights and access that these objects add.
+		// The provider's overview has described the unknown objects, so only their generated values are unknown. Name
+		// the ordinary changes. The risk stays RiskUnknown, because the concerns above miss any rights and access that
+		// these objects add.
 		add(RiskUnknown, "", c.describeWithoutRisk(all))
 		add(RiskUnknown, "generated values in ", c.shortNames(all.unknown))
 	} else {
@@ -148,7 +149,8 @@ func (c Change) describeWithoutRisk(all parts) []string {
 	for _, change := range all.images.changes.keys {
 		switch {
 		case slices.Contains(major, change.image), slices.Contains(others, change.image):
-			// Workloads with different numbers of pods get the same image.
+			// The image is listed already. It has several keys if workloads that get it differ in their text about
+			// pods, such as "restarts 2 pods" and "restarts 3 pods".
 		case change.isMajor():
 			major = append(major, change.image)
 		default:

@@ -26,7 +26,7 @@
 //   - What becomes reachable, and what happens to storage and CRDs? exposure.go, volumes.go, schemas.go,
 //     types.go.
 //   - What most needs a look? concerns.go. The report sorts by it in report/components.go, and quotes it in
-//     report/row.go.
+//     report/markdown.go and report/text.go.
 //   - Which warnings are about data or an outage? data_warnings.go.
 //   - Which fields repeat a secret? secret_fields.go.
 package overview

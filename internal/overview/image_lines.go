@@ -34,8 +34,12 @@ func (i *images) lines(c Change) []string {
 	return phrase.Titled("Images:", lines)
 }
 
-// withoutRepetition drops what the row above says about the same pods, and joins the rows that are equal then.
-// So a primary and its replicas share the line of a sidecar, below the lines with their numbers of pods.
+// withoutRepetition drops the text about pods from a row if the row above is about the same objects. Then it joins the
+// rows that have become equal. For two StatefulSets that get a new database and a new sidecar, three rows remain:
+//
+//	StatefulSet primary: db 1 -> 2; restarts 1 pod
+//	StatefulSet replicas: db 1 -> 2; restarts 3 pods
+//	StatefulSet primary, replicas: sidecar 4 -> 5
 func (c Change) withoutRepetition(all []imageRow) []imageRow {
 	var rows []imageRow
 	for i, row := range all {

@@ -26,7 +26,8 @@ func (c Change) namespaceLines() []string {
 		delete(used, parseKey(key).namespace)
 	}
 
-	// The namespace of the component holds its record, so a create needs it under any policy.
+	// The provider stores its data about a component in a Secret in the component's namespace. So a new component needs
+	// that namespace, whatever missing_namespaces_policy says, and an existing one has it.
 	used[c.Namespace] = c.Before == nil
 	for _, key := range c.adoptedKeys() {
 		if hasReliableNamespace(key) {

@@ -41,7 +41,8 @@ func (p *Plugin) History(ctx context.Context, name string) error {
 
 	entries := rec.History
 	if rec.Phase == record.Processing || len(entries) == 0 {
-		// An apply adds its entry at its end. So add one for the current revision, with the record's present status.
+		// An apply adds its entry only at its end, and the records of early versions of the provider have no history.
+		// So add an entry for the current revision, with the record's present status.
 		entries = rec.HistoryWith(rec.Reason, rec.Updated)
 	}
 

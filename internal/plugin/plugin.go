@@ -1,5 +1,5 @@
-// Package plugin contains the commands of kubectl component, which only read. Each command is a method
-// of [Plugin], in a file of its name. All output passes [Plugin.print], which masks it.
+// Package plugin contains the commands of kubectl component, which only read. Each command is a method of [Plugin], in
+// a file of its name. All output is masked, by [Plugin.print], [Plugin.oneLine] or [Plugin.maskedData].
 package plugin
 
 import (

@@ -82,7 +82,8 @@ func resultLines(s *follow.Snapshot, diagnosis []string) []string {
 		// The snapshot says what has become of the run, such as that it has stopped without a result.
 		lines = append(lines, "", s.Cause)
 	} else if s.Result != follow.Running && rolledBack {
-		// After a rollback, all objects can be ready. While an apply runs, that entry is about the one before.
+		// After a rollback, all objects can be ready, so they would not show the failure. But while a new apply runs,
+		// the last entry of the history is about the previous one.
 		lines = append(lines, "", "The last apply was rolled back to this revision.")
 	}
 	// The record says why that apply has failed. This only adds to one of the two sentences above.

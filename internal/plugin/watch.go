@@ -21,7 +21,8 @@ func (p *Plugin) watch(
 	case p.JSON:
 		return follow.Watch(ctx, access, rec, timeout, p.asJSON())
 	case follow.AccessFor(access, rec).HidesLogs() && len(rec.HookRun.Pending) > 0:
-		// Hooks have yet to finish, and a watch would show their logs. The notice is no JSON, so that case comes first.
+		// A watch usually shows the logs of unfinished hooks, so say why they are missing. This sentence would break an
+		// output in JSON, which is why the case above comes first.
 		p.print(hiddenLogs)
 	}
 

@@ -16,7 +16,7 @@
 // such as "values", as sensitive.
 //
 // The report prints no values of fields during the takeover of a Helm release. Neither does it if a provider
-// block sets "plan_details" to anything but a literal.
+// block sets "plan_details" to "fields", or to anything but a literal.
 //
 // # What the report quotes
 //

@@ -12,8 +12,9 @@ import (
 )
 
 // quoteLongTexts gives fields the changed lines from the attribute "details", where the report has none of its own.
-// That is so for a text above 8 KiB, of which "objects" has only size and digest. It is also so for a text that the
-// report hides as a whole, because only the provider knows whether its secret is a mere guess.
+// That is so for a text above 8 KiB, of which "objects" has only size and digest. It is also so for a text of several
+// lines that the report hides as a whole, because it contains a secret. The provider prints the other lines if the user
+// has not declared that secret, and only a key such as "password" suggests it.
 func (r *comparison) quoteLongTexts(id string, changes []diff.Change, fields []Field) {
 	privacy := r.change.Privacy(id)
 	for _, c := range changes {

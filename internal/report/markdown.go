@@ -197,7 +197,8 @@ func messageBlock(sign string, of kind, messages []Message) *block {
 // not wrap code.
 const commentColumns = 100
 
-// wrapLines breaks long lines between words. The new lines are indented like the long one, and then by hanging.
+// wrapLines breaks long lines between words. Each further line begins with the indentation of the long one, followed by
+// the spaces in hanging.
 func wrapLines(text, hanging string) string {
 	var lines []string
 	for line := range strings.SplitSeq(text, "\n") {

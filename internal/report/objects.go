@@ -48,7 +48,8 @@ func (r *comparison) describeObject(id string) Object {
 	// The unknown cases come first: the plan's JSON omits unknown values, so such an object would look removed.
 	switch {
 	case isMarked(r.Change.AfterUnknown, "objects", id), entryUnknown && existed && !replaced:
-		// The content is unknown, or whether an existing object changes. A replacement recreates it in any case.
+		// The plan does not know the object's content, or does not know whether an existing object changes. The latter
+		// does not matter if the component is replaced, because that recreates the object in any case.
 		o.Action = actionUnknown
 		return o
 	case entryUnknown && !existed:
@@ -98,7 +99,8 @@ func (r *comparison) changedFields(id string) []Field {
 		return nil
 	}
 
-	// For a role or binding, what it gains and loses replaces the diff of its rules and subjects.
+	// For a role or binding, what it gains and loses replaces the diff of its rules and subjects. same means that these
+	// are only written differently, which cannot be said of a deleted or new object.
 	permissions := r.change.Permissions(id)
 	if after == "" {
 		return permissionFields(permissions, false)

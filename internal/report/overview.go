@@ -81,10 +81,11 @@ func (r resourceChange) overviewChange(before, after attributes, privacy diff.Pr
 		switch {
 		case c.Unknown[id] && c.After != nil:
 			// The plan's JSON omits an unknown object, but the overview needs its key. This also adds it to
-			// after.Objects.
+			// after.Objects, which is the same map. That map is nil if "objects" is unknown as a whole.
 			c.After[id] = ""
 		case !c.Unknown[id] && isRemoved(after.Changes[id], stays) &&
 			removalAction(before.Changes[id], after.Changes[id], existed) == "delete":
+			// An unknown object would look removed, too. ReadDetails below takes out those that are only orphaned.
 			c.Deleted = append(c.Deleted, id)
 		}
 	}

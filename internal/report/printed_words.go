@@ -8,9 +8,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// printedWords returns the secret values that are only words in the names of objects, such as the user "shop"
-// beside the Deployment "shop-web". Only "sensitive_values" and "set_sensitive" can have such words, because the
-// provider masks the fields that derive from them. It knows nothing of a variable that is only marked as sensitive.
+// printedWords returns the secret values that the report need not hide, because the plan prints them in the names of
+// objects anyway. An example is the user "shop" beside the Deployment "shop-web".
+//
+// Only words from "sensitive_values" and "set_sensitive" qualify, because the provider has already masked the fields
+// that derive from those. It cannot do that for a variable that only Terraform knows to be sensitive.
 func (p plan) printedWords() []string {
 	all := redact.New()
 	var ids []string

@@ -23,10 +23,11 @@ func (a attributes) useKeysOf(after attributes) {
 	for _, key := range slices.Sorted(maps.Keys(after.Changes)) {
 		verb := overview.ParseEntry(after.Changes[key]).Verb
 		kind, name, _ := strings.Cut(key, "/")
+		// An entry that does not change is from an earlier apply, so its object is not new.
 		isNew := (verb == overview.Created || verb == overview.Adopted) && after.Changes[key] != a.Changes[key]
 
-		// With another target_namespace, a key without a namespace passes to a new object. The former object then gets
-		// a key with its namespace, so that the report shows its deletion.
+		// If target_namespace changes, a key without a namespace names the former object in the state, and a new one in
+		// the plan. Give the former one a key with its namespace, so that the report shows its deletion.
 		moves := isNew && !strings.Contains(name, "/") && a.objectNamespace() != after.objectNamespace()
 		if moves {
 			a.rename(key, path.Join(kind, a.objectNamespace(), name))

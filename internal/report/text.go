@@ -111,8 +111,8 @@ func (s Section) lookAt(room int) string {
 			needed += countColumns
 		}
 
-		// A row with warnings leaves nothing out, because their titles would displace the change itself. The note about
-		// adoptions stands in for warnings that the report lacks.
+		// Warnings come before the ordinary changes, such as a new image, and their titles would fill the line. So a
+		// row with warnings leaves nothing out. The note about adoptions stands in for warnings that the report lacks.
 		mayOmit := !isGrave(concern) && s.Warnings == 0 && s.adoptionNote == ""
 		if mayOmit && needed > room {
 			return fmt.Sprintf("%s; %d more", text, remaining)

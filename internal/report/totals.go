@@ -67,7 +67,7 @@ func (c Component) Totals() string {
 	return text + "."
 }
 
-// Headline summarises the plan, and counts its warnings.
+// Headline summarises the plan. It also counts the warnings, unless the plan has failed.
 func (r *Report) Headline() string {
 	if slices.Contains(r.Messages, missingMessages) {
 		// The log has no messages in JSON, as that of a remote run. So there is nothing to count.
@@ -130,7 +130,7 @@ func (r *Report) countChanged(others int) string {
 	return strings.Join(parts, " and ")
 }
 
-// Deletes reports whether an object leaves a component.
+// Deletes reports whether any object has the action "delete", which deletionNote explains.
 func (r *Report) Deletes() bool {
 	return slices.ContainsFunc(r.Components, func(c Component) bool {
 		return slices.ContainsFunc(c.Objects, func(o Object) bool { return o.Action == "delete" })

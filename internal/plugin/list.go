@@ -83,6 +83,7 @@ func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
 	// The live objects are read once for all components with the same settings.
 	bySettings := map[string][]*record.Record{}
 	for _, rec := range records {
+		// If the process of an apply was killed, its record still says that it runs. This corrects the copy in memory.
 		p.noteKilled(ctx, rec)
 		settings := fmt.Sprintf("%#v", rec.Settings)
 		bySettings[settings] = append(bySettings[settings], rec)
@@ -90,6 +91,7 @@ func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
 
 	all := make([]summary, len(records))
 	for _, group := range bySettings {
+		// There is no grace period, so an object that has only just become unready counts, too.
 		reports, err := health.OfRecords(ctx, follow.AccessFor(p.Access, group[0]), group, 0)
 		if err != nil {
 			return nil, err

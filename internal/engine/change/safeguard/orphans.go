@@ -79,7 +79,8 @@ func orphansByRoot(removals []*record.Removal) map[object.ID][]string {
 	orphans := map[object.ID][]string{}
 	crds := record.CRDsAmong(removals)
 	for _, removal := range removals {
-		// An object that is only patched or awaited is not the component's to keep. A finished Job may be gone.
+		// An object that is only patched or awaited is not the component's to keep. Neither is one that is meant to
+		// disappear: a purged object, or a finished Job with ttlSecondsAfterFinished.
 		if removal.Orphan && !removal.Item.OwnedByOthers && !removal.Item.MayBeAbsent() {
 			for _, root := range crds.CascadeRootsOf(removal.Item.ID) {
 				orphans[root] = append(orphans[root], removal.Item.Key)

@@ -123,6 +123,7 @@ func invalidQuantities(
 	view := display.ViewOf(s.OwnerLabels(), change)
 	for _, field := range invalid {
 		line := field.Path
+		// The view withholds a secret value, and one that is a map or a list.
 		if value := view.Scalar(manifest, field.Pointer); value != "" {
 			line += ": " + value
 		}

@@ -27,9 +27,9 @@ func (k Checker) RefuseCycle(ctx context.Context, p preview.Preview) error {
 	return dependency.RefuseCycle(ctx, k.Access, k.Peers, c)
 }
 
-// CheckDependencies returns a warning about the dependencies that are not ready, because the apply
+// WarnOfUnreadyDependencies returns a warning about the dependencies that are not ready, because the apply
 // will wait for them. A missing permission is an error only at apply, because the run may grant it.
-func CheckDependencies(
+func WarnOfUnreadyDependencies(
 	ctx context.Context, s *session.Access, c component.Component, needs []component.Identity, applying bool,
 ) ([]fault.Warning, error) {
 	if len(needs) == 0 {

@@ -38,6 +38,14 @@ func splitText(text string) (public string, secrets []string) {
 
 	public = wholeAddress.ReplaceAllStringFunc(text, strip)
 	public = addresses.ReplaceAllStringFunc(public, strip)
+
+	// A text without spaces can also be URLs that "|" joins, as in https://a?token=1|https://b?token=2. Read as one
+	// URL, it has a single long token, but a message quotes only one of the URLs.
+	if listed := addresses.FindAllString(text, -1); len(listed) > 1 && wholeAddress.MatchString(text) {
+		for _, address := range listed {
+			strip(address)
+		}
+	}
 	return public, secrets
 }
 

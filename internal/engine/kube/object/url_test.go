@@ -1,6 +1,7 @@
 package object
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -32,5 +33,15 @@ func TestPublicText(t *testing.T) {
 	}
 	if diff := cmp.Diff([]string{"a|b"}, CredentialsIn("https://example.org/it's.yaml?token=a|b")); diff != "" {
 		t.Errorf("secrets behind a quote: %s", diff)
+	}
+}
+
+func TestJoinedURLsEachHaveTheirSecret(t *testing.T) {
+	t.Parallel()
+	secrets := CredentialsIn("https://example.org/a?token=first|https://example.org/b?token=second")
+	for _, want := range []string{"first", "second"} {
+		if !slices.Contains(secrets, want) {
+			t.Errorf("the secrets %q lack %q", secrets, want)
+		}
 	}
 }

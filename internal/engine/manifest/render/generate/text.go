@@ -21,7 +21,7 @@ func Calls(text, left string) map[Kind]bool {
 
 		// Search up to the end of the action, or of the line if the action is not closed. With other delimiters, the
 		// right one is unknown here, so search all the remaining text.
-		end := strings.Index(text, "}}")
+		end := endOfAction(text)
 		if end < 0 {
 			end = strings.Index(text, "\n")
 		}
@@ -36,6 +36,26 @@ func Calls(text, left string) map[Kind]bool {
 		}
 		text = text[end:]
 	}
+}
+
+// endOfAction returns the index of the first "}}" outside quotes, so that printf "}}%s" does not end an action. It is
+// -1 if the text has no "}}" at all.
+func endOfAction(text string) int {
+	for at := 0; at < len(text); at++ {
+		switch text[at] {
+		case '}':
+			if strings.HasPrefix(text[at:], "}}") {
+				return at
+			}
+		case '"', '`', '\'':
+			if quoted, err := strconv.QuotedPrefix(text[at:]); err == nil {
+				at += len(quoted) - 1
+			}
+		}
+	}
+
+	// A stray quote, as in a comment, has hidden all braces.
+	return strings.Index(text, "}}")
 }
 
 // words yields the words of an action that can be functions. It skips fields and variables, such as .date and $now.

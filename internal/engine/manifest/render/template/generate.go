@@ -10,15 +10,16 @@ import (
 )
 
 // newSession returns the session that stores the results of random functions and of the clock, for all groups. It is
-// nil if neither their files nor their values seem to call such a function. former is nil, or the result of
-// [generate.Session.MovedCalls] for the same groups.
+// nil if neither the files that they can read nor their values seem to call such a function. former is nil, or the
+// result of [generate.Session.MovedCalls] for the same groups.
 func newSession(in Input, groups []*group, former map[string]string) (*generate.Session, error) {
 	generates := false
 	var files []string
 	for _, g := range groups {
 		left := cmp.Or(g.config.leftDelimiter, "{{")
 		generates = generates || valueGenerates(g.values, left)
-		for _, name := range g.files {
+		// A template can also pass a file of includedFiles to tpl.
+		for _, name := range g.readable {
 			text, err := fs.ReadFile(in.FS, name)
 			if err != nil {
 				return nil, err

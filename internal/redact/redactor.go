@@ -125,6 +125,12 @@ func (r *Redactor) addText(text string, as certainty, exempt exemption) {
 	if exempt == neverExempt {
 		delete(r.inputWords, text)
 	}
+	if wasChoice := r.known[text]; wasChoice && as == asSecret && exempt == neverExempt {
+		// A possible choice, such as a word in a live Secret, has turned out to be a password. It needs the forms of one.
+		// An input such as the user name "shop" is no evidence of that.
+		r.known[text] = false
+		r.unprepared = append(r.unprepared, text)
+	}
 	if _, known := r.known[text]; known || len(strings.TrimSpace(text)) < minLength || isCommon(text) {
 		return
 	}

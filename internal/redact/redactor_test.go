@@ -93,3 +93,24 @@ func TestPrintable(t *testing.T) {
 		}
 	}
 }
+
+func TestAPasswordIsNoChoiceInEitherOrder(t *testing.T) {
+	t.Parallel()
+	const password, text = "sunshine", "login xsunshinex failed"
+
+	passwordFirst := New(password)
+	passwordFirst.AddChoices(password)
+
+	choiceFirst := New()
+	choiceFirst.AddChoices(password)
+	if choiceFirst.Finds(text) {
+		t.Error("a choice is found inside a word")
+	}
+	choiceFirst.Add(password)
+
+	for order, r := range map[string]*Redactor{"password first": passwordFirst, "choice first": choiceFirst} {
+		if diff := cmp.Diff("login x(sensitive)x failed", r.Redact(text)); diff != "" {
+			t.Errorf("%s: %s", order, diff)
+		}
+	}
+}

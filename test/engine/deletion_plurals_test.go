@@ -180,3 +180,33 @@ func TestAnOrphanKeepsItsCRDFromBeingRecreated(t *testing.T) {
 		s.compare(true, s.live(k.instanceID()) == nil)
 	})
 }
+
+func TestARollbackDoesNotRecreateACRDInUse(t *testing.T) {
+	t.Parallel()
+	k := irregularKinds[0]
+	recreated := strings.Replace(k.crd(), ".GROUP}", ".GROUP, annotations: {terraform-provider-component/update-policy: recreate}}", 1)
+
+	for name, c := range map[string]struct {
+		skip    bool
+		refusal string
+	}{
+		"by default":           {false, "still in use"},
+		"with skip_safeguards": {true, "which the plan did not announce"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := k.unguardedStory(t, k.crd())
+			s.component.OnNotReady = component.NotReadyRollsBack
+			s.component.MissingNamespaces = component.DoNotCreateMissingNamespaces
+			s.component.SkipSafeguards = c.skip
+			s.mustApply()
+
+			s.write(recreated + configMap("last, namespace: NAMESPACE-absent, annotations: {terraform-provider-component/apply-order: '1'}"))
+			s.wire.onceBefore(writesTo("configmaps/last"), func() { s.create(k.instance("")) })
+			_, err := s.execute(t.Context(), nil)
+
+			s.wantError(err, "partly rolled back", k.crdID(), c.refusal)
+			k.wantIntact(s)
+		})
+	}
+}

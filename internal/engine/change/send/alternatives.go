@@ -70,22 +70,23 @@ func outermost(path fieldpath.Path, condition func(fieldpath.Path) bool) fieldpa
 }
 
 // dryRunWithoutAlternatives looks for a valid PUT that also lacks some suspects. It keeps each suspect
-// that the API server accepts. It returns the result and all that is removed; nil if it finds none.
+// that the API server accepts. It returns the result and all that is removed. If it finds none, both are nil,
+// and the error is that of the last dry run, if there was one.
 //
 // When a manifest chooses another alternative, defaults and injected fields of the former one stay, and the
 // API server refuses the merge. No schema says which fields exclude each other. So dry runs find out.
-func (m merge) dryRunWithoutAlternatives(ctx context.Context) (*unstructured.Unstructured, *fieldpath.Set) {
+func (m merge) dryRunWithoutAlternatives(ctx context.Context) (*unstructured.Unstructured, *fieldpath.Set, error) {
 	known := m.fieldsToOmit()
 	suspects := m.suspects().Difference(known)
 	if suspects.Empty() {
-		return nil, nil
+		return nil, nil, nil
 	}
 
 	// If the object is refused even without all suspects, they are not the cause.
 	removed := known.Union(suspects)
 	result, err := m.dryRunPut(ctx, removed)
 	if err != nil {
-		return nil, nil
+		return nil, nil, err
 	}
 
 	// Put the suspects back, one by one. One stays out if the API server refuses the object with it.
@@ -98,8 +99,8 @@ func (m merge) dryRunWithoutAlternatives(ctx context.Context) (*unstructured.Uns
 			removed = fewer
 		case cluster.ReasonOf(err) != cluster.Invalid && !cluster.IsImmutable(err):
 			// The request has failed for another reason, such as an outage. Nothing proves that the field has to go.
-			return nil, nil
+			return nil, nil, err
 		}
 	}
-	return result, removed
+	return result, removed, nil
 }

@@ -82,18 +82,18 @@ func (c *ConfigHash) entriesReadBy(
 	var used map[string]string
 	pod, _, _ := unstructured.NestedMap(workload.Object, "spec", "template", "spec")
 	for _, read := range object.ConfigReadBy(pod) {
-		i := slices.IndexFunc(objects, func(obj *unstructured.Unstructured) bool {
-			return obj.GetKind() == kind && read.Kind == kind &&
-				obj.GetName() == read.Name && c.namespaceOf(obj) == c.namespaceOf(workload)
-		})
-		if i < 0 {
-			continue // The reference is to the other kind, or to an object outside the component.
+		if read.Kind != kind {
+			continue
+		}
+		config := c.find(objects, object.ID{Kind: kind, Namespace: c.namespaceOf(workload), Name: read.Name})
+		if config == nil {
+			continue // The reference is to an object outside the component.
 		}
 
 		if used == nil {
 			used = map[string]string{}
 		}
-		for key, value := range dataOf(objects[i]) {
+		for key, value := range dataOf(config) {
 			// A reference without keys, such as envFrom, reads all of them.
 			if len(read.Keys) == 0 || slices.Contains(read.Keys, key) {
 				used[read.Name+"/"+key] = value
@@ -101,6 +101,24 @@ func (c *ConfigHash) entriesReadBy(
 		}
 	}
 	return used
+}
+
+// find returns the ConfigMap or Secret with an ID, or nil.
+//
+// A custom resource can have the same kind and name, as for the secret store of a cloud. It only counts if the real
+// one is missing. Ignoring it then would remove an existing hash, and so restart the pods.
+func (c *ConfigHash) find(objects []*unstructured.Unstructured, id object.ID) *unstructured.Unstructured {
+	var custom *unstructured.Unstructured
+	for _, obj := range objects {
+		if obj.GetKind() != id.Kind || obj.GetName() != id.Name || c.namespaceOf(obj) != id.Namespace {
+			continue
+		}
+		if obj.GroupVersionKind().Group == "" {
+			return obj
+		}
+		custom = cmp.Or(custom, obj)
+	}
+	return custom
 }
 
 func (c *ConfigHash) namespaceOf(obj *unstructured.Unstructured) string {

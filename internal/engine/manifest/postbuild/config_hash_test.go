@@ -75,3 +75,26 @@ func TestConfigHashOfTheSameData(t *testing.T) {
 		t.Errorf("the hashes are %v and %v", plain, encoded)
 	}
 }
+
+func TestACustomResourceDoesNotHideTheSecretWithItsName(t *testing.T) {
+	const (
+		custom   = "{apiVersion: cloud.example/v1, kind: Secret, metadata: {name: db}}\n---\n"
+		secret   = "{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: first}}\n---\n"
+		empty    = "{apiVersion: v1, kind: Secret, metadata: {name: db}}\n---\n"
+		workload = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: w},
+  spec: {template: {spec: {volumes: [{name: v, secret: {secretName: db}}]}}}}`
+	)
+	for name, test := range map[string]struct{ configs, like string }{
+		"the custom resource comes first":              {custom + secret, secret},
+		"the custom resource comes last":               {secret + custom, secret},
+		"the custom resource alone still gives a hash": {custom, empty},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := hashesOf(t, test.configs+workload, ConfigHash{Namespace: "shop"})[SecretHash]
+			want := hashesOf(t, test.like+workload, ConfigHash{Namespace: "shop"})[SecretHash]
+			if got == "" || got != want {
+				t.Errorf("the hash is %q, want %q", got, want)
+			}
+		})
+	}
+}

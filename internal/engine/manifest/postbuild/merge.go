@@ -3,7 +3,6 @@ package postbuild
 import (
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 
 	"sigs.k8s.io/kustomize/api/provider"
@@ -122,7 +121,7 @@ func merge(content map[string]any, patch *resource.Resource, targeted bool) (out
 		err = subject.ApplySmPatch(patch.DeepCopy())
 	}
 	if err != nil {
-		return nil, mergeError(err)
+		return nil, errMerge
 	}
 
 	if subject.IsNilOrEmpty() {
@@ -136,14 +135,3 @@ func merge(content map[string]any, patch *resource.Resource, targeted bool) (out
 }
 
 var errMerge = errors.New("the patch cannot be merged into the object, because their structures differ")
-
-// mergeError replaces an error of kustomize, which may quote the object. It only keeps the beginning of a message that
-// starts with "wrong Node Kind for". The linked version of kustomize words that error differently.
-func mergeError(err error) error {
-	first, _, _ := strings.Cut(err.Error(), "\n")
-	if strings.HasPrefix(first, "wrong Node Kind for") {
-		what, _, _ := strings.Cut(first, ": value:")
-		return fmt.Errorf("the patch cannot be merged into the object: %s", what)
-	}
-	return errMerge
-}

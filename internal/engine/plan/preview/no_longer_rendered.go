@@ -87,9 +87,15 @@ func (d *describer) losesCascadeRoot(id object.ID) bool {
 		_, group, _ := strings.Cut(root.ID.Name, ".")
 		definesGroup := root.ID.GroupKind() == crd.Kind && group == id.Group
 		holds := root.ID == object.ID{Kind: "Namespace", Name: id.Namespace} || definesGroup
-		// A root that is itself a hook does not count, because hooks are normally not pruned.
-		return holds && !root.Hook && !d.isDesired(root.Key) && !record.RemovalOnPrune(root).Orphan
+		return holds && d.isDeletedByPrune(root)
 	})
+}
+
+// isDeletedByPrune reports whether the apply deletes an object because it has left the manifests. A hook does not
+// count, because hooks are normally not pruned.
+func (d *describer) isDeletedByPrune(item record.Item) bool {
+	moves := d.priorOrEmpty().Private.MovesTo[item.Key] != ""
+	return !item.Hook && !moves && !d.isDesired(item.Key) && !record.RemovalOnPrune(item).Orphan
 }
 
 // containsKey reports whether one of the items has a key.

@@ -145,7 +145,8 @@ func explainRegistryError(ctx context.Context, repository *remote.Repository, er
 		// The error does not say whether the repository or the tag is missing. The list of tags does.
 		tags, listErr := tagsOf(ctx, repository)
 		if listErr != nil {
-			return absentError("the registry has no such repository")
+			// The repository is missing, or the login may pull from it, but not list its tags.
+			return absentError("the registry has no such repository or version")
 		}
 		return absentError("the registry does not have this version; it has: " + cmp.Or(phrase.Listed(tags), "none"))
 	}

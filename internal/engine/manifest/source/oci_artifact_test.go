@@ -150,3 +150,24 @@ func TestFoldersAndFilesOfORAS(t *testing.T) {
 		t.Errorf("the artifact is %+v: %s", artifact, diff)
 	}
 }
+
+func TestAMissingTagWithoutPermissionToListTags(t *testing.T) {
+	t.Setenv("DOCKER_CONFIG", t.TempDir())
+	open := registry.New("", "")
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasSuffix(r.URL.Path, "/tags/list") {
+			w.WriteHeader(http.StatusForbidden)
+			return
+		}
+		open.ServeHTTP(w, r)
+	}))
+	t.Cleanup(server.Close)
+	address := "oci://" + strings.TrimPrefix(server.URL, "http://") + "/app"
+	known := Registries{{URL: address, PlainHTTP: true}}
+	pushed(t, address, known, ociLayer{"application/yaml", "a.yaml", []byte("a")})
+
+	_, err := OCI{URL: address, Tag: "mistyped", Access: Downloader{Registries: known}}.Load(t.Context())
+	if err == nil || !strings.Contains(err.Error(), "has no such repository or version") {
+		t.Errorf("the error is %v", err)
+	}
+}

@@ -96,3 +96,25 @@ func TestLostLease(t *testing.T) {
 		t.Error("the Lease of the other run is gone")
 	}
 }
+
+func TestALeaseThatSomebodyHasMadeByHandIsTakenOver(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", configMap("x"))
+	s.create("{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: component.c}, spec: {holderIdentity: maintenance}}")
+	s.mustApply()
+	s.compare(true, s.live("Lease.coordination.k8s.io/component.c") == nil)
+}
+
+func TestARenewedLeaseSaysSinceWhenItIsHeld(t *testing.T) {
+	t.Parallel()
+	const id = "Lease.coordination.k8s.io/component.c"
+	r := newRig(t)
+	_, lease, err := record.NewLease(r.engine.Access(), r.identity("c")).Hold(t.Context())
+	r.must(err)
+	defer lease.Release(t.Context())
+
+	acquired := r.field(id, "spec.acquireTime")
+	renewed := r.field(id, "spec.renewTime")
+	r.eventually("the Lease is renewed", func() bool { return r.field(id, "spec.renewTime") != renewed })
+	r.compare(acquired, r.field(id, "spec.acquireTime"))
+}

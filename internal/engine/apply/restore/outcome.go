@@ -155,8 +155,9 @@ func (r *Outcome) countUnrestored() int {
 // State returns the state for the record after the rollback. Objects that the rollback could not
 // restore or delete get the state JSON of the failed update.
 func (r *Outcome) State(rec *record.Record) record.State {
-	objects := maps.Clone(r.backup.Objects)
-	changes := maps.Clone(r.backup.Changes)
+	// The maps of the backup are nil if the component had no objects, and maps.Clone would keep that.
+	objects := maps.Collect(maps.All(r.backup.Objects))
+	changes := maps.Collect(maps.All(r.backup.Changes))
 	before := r.backup.Record.Keys()
 	for _, item := range rec.Inventory {
 		was := before[item.Key]

@@ -80,12 +80,12 @@ func (o *owners) otherChanges() (all []otherChange) {
 	}
 
 	// For -replace or a rename, Terraform passes the private state of the old instance. Of a tainted one, there is
-	// only the record.
+	// only the record, unless the user has deleted it after a failed first installation.
 	var replaced record.Record
 	if former := o.options.Replaces; former != nil {
 		formerOwner := component.Owner{ID: former.Owner}
 		replaced = *record.FromPrivate(component.Identity{}, formerOwner, record.Prior{Private: *former})
-	} else if o.replaced {
+	} else if o.replaced && o.Record != nil {
 		replaced = *o.Record
 	}
 

@@ -1,11 +1,8 @@
-// Package parallel calls a function for the items of a list, several at a time.
+// Package parallel calls functions in goroutines, such as one for each item of a list. A panic in one of them
+// reaches the caller, so that it fails only the request of one component.
 package parallel
 
-import (
-	"context"
-
-	"golang.org/x/sync/errgroup"
-)
+import "context"
 
 // Map returns a result for each item, in their order. At most limit calls run at a time. The first error ends the
 // context of the others.
@@ -13,7 +10,7 @@ func Map[Item, Result any](
 	ctx context.Context, limit int, items []Item, call func(context.Context, Item) (Result, error),
 ) ([]Result, error) {
 	results := make([]Result, len(items))
-	group, ctx := errgroup.WithContext(ctx)
+	group, ctx := WithContext(ctx)
 	group.SetLimit(limit)
 	for i, item := range items {
 		group.Go(func() (err error) {

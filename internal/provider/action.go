@@ -80,6 +80,12 @@ func (a *componentAction) invoke(
 	if resp.Diagnostics.HasError() {
 		return // The caller could not read the configuration.
 	}
+	// The framework invokes an action in a goroutine of its own, where [server.onPanic] cannot recover.
+	defer func() {
+		if reason := recover(); reason != nil {
+			addError(&resp.Diagnostics, fault.Bug(reason))
+		}
+	}()
 
 	id := component.Identity{
 		Cluster:   m.Cluster.ValueString(),

@@ -44,7 +44,7 @@
 //
 // All messages leave the provider in one place: server.go removes secrets from everything that Terraform gets.
 // The engine cleans events, logs, and texts that it shortens (run/session/access.go). TestThereIsNoOtherExit
-// detects other exits.
+// detects other exits. The server also turns a panic into the error of one resource (server_panics.go).
 //
 // # Several clusters
 //

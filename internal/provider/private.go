@@ -102,10 +102,13 @@ func writePrivate(ctx context.Context, private privateWriter, key string, value 
 	diags.Append(private.SetKey(ctx, key, text)...)
 }
 
+// planNoteKeys are the keys under which a refresh and a plan leave notes for their apply.
+var planNoteKeys = []string{plannedCreateKey, replacementKey, deletionKey, refreshedKey}
+
 // forgetPlan removes what a refresh and a plan have stored for their apply. Private state outlives the run, so a
 // later deletion would otherwise believe, for example, that a create follows it.
 func forgetPlan(ctx context.Context, private privateWriter, diags *diag.Diagnostics) {
-	for _, key := range []string{plannedCreateKey, replacementKey, deletionKey, refreshedKey} {
+	for _, key := range planNoteKeys {
 		diags.Append(private.SetKey(ctx, key, nil)...)
 	}
 }

@@ -195,6 +195,9 @@ func (c *componentOf) execute(ctx context.Context, timeout string, approved map[
 		return "", err
 	}
 	done, err := c.w.engine.Apply(ctx, plan, approved)
+	if fault.IsBug(err) {
+		c.w.t.Error(err) // The story may expect an error, but not this one.
+	}
 	if !done.Started {
 		return "", err
 	}

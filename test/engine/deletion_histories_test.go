@@ -302,6 +302,7 @@ func (h *removalHistory) savePrune() (said string, run func(context.Context) err
 			return err
 		}
 		result, err := h.engine.Apply(ctx, again, approved.Preview.Planned.Objects)
+		h.wantNoBug(err)
 		if result.Started {
 			h.prior = &record.Prior{State: result.State, Private: stored(h.T, result.Private)}
 		}

@@ -487,6 +487,7 @@ func (h *history) apply(i *intent, approved map[string]string, run []*intent) bo
 			return err
 		}
 		result, err = e.Apply(ctx, plan, approved)
+		h.wantNoBug(err)
 		return err
 	})
 	data.ExpectNamedLosses(h.T, i.approved)

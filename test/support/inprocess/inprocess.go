@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/provider"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
@@ -68,6 +69,7 @@ func (o *observedServer) PlanResourceChange(
 	if err != nil {
 		return nil, err
 	}
+	o.wantNoBug(resp.Diagnostics)
 	o.promise.planned(resp.Diagnostics)
 	return resp, nil
 }
@@ -76,5 +78,19 @@ func (o *observedServer) ApplyResourceChange(
 	ctx context.Context, req *tfprotov6.ApplyResourceChangeRequest,
 ) (*tfprotov6.ApplyResourceChangeResponse, error) {
 	defer o.promise.watch()()
-	return o.ProviderServer.ApplyResourceChange(ctx, req)
+	resp, err := o.ProviderServer.ApplyResourceChange(ctx, req)
+	if err != nil {
+		return nil, err
+	}
+	o.wantNoBug(resp.Diagnostics)
+	return resp, nil
+}
+
+// wantNoBug fails the test if a request has panicked, even if its step expects an error.
+func (o *observedServer) wantNoBug(diagnostics []*tfprotov6.Diagnostic) {
+	for _, diagnostic := range diagnostics {
+		if diagnostic.Summary == fault.BugTitle {
+			o.promise.tb.Error(diagnostic.Detail)
+		}
+	}
 }

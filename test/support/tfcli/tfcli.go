@@ -16,6 +16,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
 // A Dir is a working directory of the CLI: it holds a configuration, and later its state.
@@ -205,6 +207,10 @@ func (d *Dir) run(cmd *exec.Cmd) (Result, error) {
 	err = cmd.Run()
 	result := Result{Stdout: stdout.String(), Stderr: stderr.String(), ExitCode: cmd.ProcessState.ExitCode()}
 	ended(result)
+	// A test that expects the command to fail would take a panic of the provider for that failure.
+	if output := result.Stdout + result.Stderr; strings.Contains(output, fault.BugTitle) {
+		return result, fmt.Errorf("the provider has panicked:\n%s", output)
+	}
 	if _, ok := errors.AsType[*exec.ExitError](err); ok {
 		err = nil
 	}

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"sync"
 
-	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // dependents tracks the objects that the custom resources of a stage own, directly or through others.
@@ -86,7 +86,7 @@ func (r *Remover) readDependents(ctx context.Context, stage []*record.Removal) *
 // keeps its candidates.
 func (r *Remover) listCandidates(ctx context.Context, deps *dependents) {
 	var mu sync.Mutex
-	var group errgroup.Group
+	var group parallel.Group
 	group.SetLimit(r.Access.Options.Workers)
 
 	for _, in := range slices.Collect(maps.Keys(deps.candidates)) {

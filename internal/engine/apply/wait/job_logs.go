@@ -2,7 +2,6 @@ package wait
 
 import (
 	"context"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // logsEvery is how often the logs of a Job are read while it may lose them.
@@ -19,7 +19,7 @@ const logsEvery = 2 * time.Second
 // explain the targets.
 func (w *Waiter) keepJobLogs(ctx context.Context, targets []*Target) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
-	var readers sync.WaitGroup
+	var readers parallel.WaitGroup
 	for _, t := range targets {
 		if job := t.last; job != nil && losesPods(job) {
 			readers.Go(func() { w.keepLogs(ctx, t, job.GetNamespace(), diagnosis.SelectorOf(job)) })

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"sync"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -14,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -21,7 +21,7 @@ import (
 // the other objects, so that an empty plan waits for no further round trip. stop cancels it, and waits for its end.
 func (r *refresher) prefetchPVCs(ctx context.Context) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
-	var lists sync.WaitGroup
+	var lists parallel.WaitGroup
 	for _, item := range r.in.Record.Inventory {
 		if hasOwnPods(item) && len(loss.MountsIn(item.ID, item.Planned)) > 0 {
 			// r.pvcs keeps the result, and also the error, for whoever needs the list.

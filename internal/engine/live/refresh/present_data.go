@@ -5,14 +5,13 @@ import (
 	"maps"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // PresentData returns [record.Private.DataOwners] as a refresh would find them now. The plan of a deletion uses them
@@ -76,7 +75,7 @@ func (r *refresher) readData(ctx context.Context) error {
 		return err
 	}
 
-	var group errgroup.Group
+	var group parallel.Group
 	group.SetLimit(r.in.Access.Options.Workers)
 	for _, item := range items {
 		group.Go(func() error { return r.noteDataOwner(ctx, &item, live[item.ID]) })

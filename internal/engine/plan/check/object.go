@@ -5,8 +5,6 @@ import (
 	"errors"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -18,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // objectChecker decides what happens to each object, and lets the API server try that in a dry run.
@@ -63,7 +62,7 @@ func (x objectChecker) checkAll(
 			x.convertVariables(ctx)
 		}
 
-		group, groupCtx := errgroup.WithContext(ctx)
+		group, groupCtx := parallel.WithContext(ctx)
 		group.SetLimit(x.access.Options.Workers)
 		for i, change := range changes {
 			// Each pass takes its own kinds. It skips what the running apply has written already, and

@@ -35,6 +35,9 @@ func (m Mode) dryRun() []string {
 // Apply writes an object with server-side apply. It takes over fields that other managers hold. A
 // UID or resourceVersion in the object's metadata is a precondition.
 //
+// obj must be complete, because the API server removes the fields that only we manage, and that obj lacks. To set
+// single fields, use [Cluster.Merge].
+//
 // Like all writes and deletions, it is not sent if it would destroy data without approval; see [Approve].
 func (c *Cluster) Apply(
 	ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode,

@@ -13,5 +13,5 @@ func (c *providerData) dependentsOf(ctx context.Context, replaced *componentMode
 	if err != nil {
 		return nil // The deletion reports the error if it persists.
 	}
-	return e.Dependents(ctx, replaced.identity())
+	return e.Dependents(ctx, replaced.identity(), sortedTexts(replaced.Dependencies))
 }

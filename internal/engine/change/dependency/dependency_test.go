@@ -51,10 +51,32 @@ func TestWhoPreventsADeletion(t *testing.T) {
 		"a member of the same cycle":         {[]string{"n/b"}, []string{"n/a"}, record.Ready, 0, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := dependents(component.Identity{Namespace: "n", Name: "a"}, []record.Header{
+			got := dependents(component.Identity{Namespace: "n", Name: "a"}, nil, []record.Header{
 				{Namespace: "n", Name: "a", Dependencies: c.ofA}, {Namespace: "n", Name: "b", Dependencies: c.ofB, Phase: c.phase},
 			})
 			if diff := cmp.Diff([]int{c.awaited, c.staying}, []int{len(got), len(notBeingDeleted(got))}); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}
+
+func TestWhoPreventsADeletionWithoutARecord(t *testing.T) {
+	headers := []record.Header{
+		{Namespace: "n", Name: "b", Dependencies: []string{"n/a"}},
+		{Namespace: "n", Name: "c", Dependencies: []string{"n/b"}},
+	}
+	for name, c := range map[string]struct {
+		ofA  []string
+		want int
+	}{
+		"a dependent":                {nil, 1},
+		"a member of the same cycle": {[]string{"n/b"}, 0},
+		"a member of a longer cycle": {[]string{"n/c"}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := dependents(component.Identity{Namespace: "n", Name: "a"}, c.ofA, headers)
+			if diff := cmp.Diff(c.want, len(got)); diff != "" {
 				t.Error(diff)
 			}
 		})

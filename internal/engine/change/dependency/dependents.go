@@ -19,17 +19,18 @@ import (
 const dependentsGrace = 10 * time.Second
 
 // dependents returns the components that depend on the given one. Those on which it depends itself
-// do not count, because the components of a cycle would all wait for each other.
-func dependents(of component.Identity, headers []record.Header) []record.Header {
-	needed := neededBy(of.Key(), headers)
+// do not count, because the components of a cycle would all wait for each other. own are its
+// dependencies in case its record is lost, and so has no header.
+func dependents(of component.Identity, own []string, headers []record.Header) []record.Header {
+	needed := neededBy(of.Key(), own, headers)
 	return slices.DeleteFunc(slices.Clone(headers), func(h record.Header) bool {
 		return needed[h.String()] || !slices.Contains(h.Dependencies, of.Key())
 	})
 }
 
 // neededBy returns a component and everything that it depends on, directly or through others.
-func neededBy(name string, headers []record.Header) map[string]bool {
-	dependencies := map[string][]string{}
+func neededBy(name string, own []string, headers []record.Header) map[string]bool {
+	dependencies := map[string][]string{name: own}
 	for _, header := range headers {
 		dependencies[header.String()] = header.Dependencies
 	}
@@ -62,7 +63,8 @@ const targetAdvice = "Apply that change first, with terraform apply -target=ADDR
 
 // WarnOfDependents names the components that would stop the deletion of one, for its plan. The run may delete them,
 // too, so it is only a warning. It is silent if the cluster does not answer: the deletion checks again.
-func WarnOfDependents(ctx context.Context, s *session.Access, id component.Identity) []fault.Warning {
+// own are the dependencies of the component itself.
+func WarnOfDependents(ctx context.Context, s *session.Access, id component.Identity, own []string) []fault.Warning {
 	if s.Cluster == nil {
 		return nil // The provider only renders components.
 	}
@@ -71,13 +73,11 @@ func WarnOfDependents(ctx context.Context, s *session.Access, id component.Ident
 	defer cancel()
 	_, headers, _ := readableHeaders(ctx, s, id)
 	var names []string
-	for _, header := range notBeingDeleted(dependents(id, headers)) {
+	for _, header := range notBeingDeleted(dependents(id, own, headers)) {
 		names = append(names, header.String())
 	}
 
-	// The deletion of a component without a record looks for no dependents.
-	recorded := slices.ContainsFunc(headers, func(h record.Header) bool { return h.String() == id.Key() })
-	if len(names) == 0 || !recorded {
+	if len(names) == 0 {
 		return nil
 	}
 	return []fault.Warning{{
@@ -92,17 +92,18 @@ func WarnOfDependents(ctx context.Context, s *session.Access, id component.Ident
 
 // AwaitDependents waits until no component depends on the one that is to be deleted. It returns an
 // error if a dependent remains that nobody deletes, or that outlasts the deadline. Before it waits, it calls pending
-// with the names of the dependents.
+// with the names of the dependents. own are the dependencies of the component itself.
 //
 // A deletion waits for dependents that are being deleted. For other dependents, it waits ten
 // seconds, because Terraform starts all deletions of a run at about the same time. Without
 // permission to list records in all namespaces, the provider looks for dependents in one namespace
 // only. The alternative would be to refuse every deletion.
 func AwaitDependents(
-	ctx context.Context, s *session.Access, id component.Identity, deadline time.Time, pending func(names string) error,
+	ctx context.Context, s *session.Access, id component.Identity, own []string, deadline time.Time,
+	pending func(names string) error,
 ) error {
 	scope, headers, err := readableHeaders(ctx, s, id)
-	remaining := dependents(id, headers)
+	remaining := dependents(id, own, headers)
 	if err != nil || len(remaining) == 0 {
 		return err
 	}
@@ -110,7 +111,7 @@ func AwaitDependents(
 	if err := pending(record.PhaseList(remaining)); err != nil {
 		return err
 	}
-	selectDependents := func(headers []record.Header) []record.Header { return dependents(id, headers) }
+	selectDependents := func(headers []record.Header) []record.Header { return dependents(id, own, headers) }
 	remaining, err = awaitDeletions(ctx, s, scope, deadline, remaining, selectDependents)
 	if err != nil || len(remaining) == 0 {
 		return err

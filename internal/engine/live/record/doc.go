@@ -17,6 +17,45 @@
 // A user without access to "kube-system" must set "cluster_id". An identity from the user's namespace would differ
 // between the components of one cluster. They could no longer see that an object moves.
 //
+// # Situations of a component
+//
+// The state, the record and private state can each be missing or out of date. The last column has the methods
+// of [Baseline] that are true. A create can be offline, too.
+//
+//	Situation                  State           Record            Private state         Baseline
+//	-------------------------  --------------  ----------------  --------------------  -------------------------------
+//	first create               none            none              none                  IsCreate
+//	killed create              none            unfinished        none                  IsCreate, CreateFindsRecord
+//	failed create              tainted (1)     unfinished        withheld (1)          IsCreate, CreateFindsRecord
+//	lost state                 none            Installed         none                  IsCreate, CreateFindsRecord (2)
+//	replacement                withheld (1)    Installed         passed apart (1)      IsCreate, CreateFindsRecord (2)
+//	suspended create           no objects      Pending           from the record       HasOwnRecord
+//	installed, or imported     current         Installed         from the record       HasOwnRecord (2)
+//	failed update              as far as done  Error             from the record       HasOwnRecord (2)
+//	killed update              older (3)       Processing        older (3)             HasOwnRecord (2)
+//	failed destroy             older (3)       Deleting          older (3)             HasOwnRecord (2)
+//	taken by another instance  current         another Instance  OwnedByOtherInstance  HasOwnRecord (2)
+//	copy in another namespace  no objects      no inventory      from the record       HasOwnRecord (2)
+//	imported Helm release      Helm's objects  from Helm (4)     Release               IsHelmRelease, IsTakingOver (2)
+//	unfinished takeover        as far as done  Release           Release               HasOwnRecord, IsTakingOver (2)
+//	lost record                Unrecorded (5)  stand-in (4)      Lost                  LacksRecord, HasLostRecord
+//	lost during a takeover     as far as done  stand-in (4, 6)   Lost, Release         LacksRecord, HasLostRecord
+//	lost, without a refresh    as last stored  stand-in (4)      as last stored        LacksRecord
+//	offline                    as last stored  not read          as last stored        LacksRecord, IsOffline
+//	moved to another cluster   no objects      none              only the IDs          LacksRecord, ChangedCluster
+//
+// The numbers refer to these notes:
+//
+//  1. Terraform plans a replacement as a create. Unless the instance is tainted, that plan gets its private state,
+//     but not as [Baseline.Prior].
+//  2. WasInstalled holds, too, if the component was ready once, or Helm has deployed the release once.
+//  3. The next refresh brings it up to date.
+//  4. This record exists only in memory. [Found.StandIn] makes the stand-in, which is never saved: an apply
+//     starts a new record, with a new key. If no object and no marked release is left, the refresh drops the state.
+//  5. The status of a failed or suspended component stays.
+//  6. [Found.MarkedRelease] is set, so the stand-in and the new record continue the takeover. IsTakingOver is
+//     false, because the plan has no record to compare with.
+//
 // # Overwritten ownership labels
 //
 // An object of the inventory with the same UID stays in its component if only controllers have overwritten

@@ -4,7 +4,32 @@ import (
 	"cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
+
+// MarkedRelease is a Helm release that a component has marked as uninstalled, and not removed yet. Only that mark
+// proves an unfinished takeover if the record is lost. Private state still names a release that the user has
+// uninstalled since.
+type MarkedRelease struct {
+	Release Release
+	// ObjectNamespace is the default namespace of its objects; see [Record.ObjectNamespace].
+	ObjectNamespace string
+	// CRDs and Secrets are [Record.ReleaseCRDs] and [Record.ReleaseSecrets].
+	CRDs    map[string]bool
+	Secrets *redact.Redactor
+}
+
+// ContinueTakeover makes a new record, which replaces a lost one, take over a release. marked may be nil.
+func (r *Record) ContinueTakeover(marked *MarkedRelease) {
+	if marked == nil {
+		return
+	}
+
+	r.Release = &marked.Release
+	r.ReleaseCRDs = marked.CRDs
+	r.ReleaseSecrets = marked.Secrets
+	r.Inputs = Inputs{component.TargetNamespaceInput: marked.ObjectNamespace}
+}
 
 // ObjectNamespace returns the default namespace of the recorded objects. For a Helm release, it differs from
 // that of [Release] if Flux stores the release beside its HelmRelease.

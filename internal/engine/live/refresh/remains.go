@@ -3,6 +3,7 @@ package refresh
 import (
 	"context"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -21,6 +22,8 @@ type remains struct {
 	pvc bool
 	// otherData is a PersistentVolume, a PVC that the pods only mount, or one that the user may not list.
 	otherData bool
+	// unshown are the objects of the component that exist, but get no JSON in the state; see [refresher.findUnshown].
+	unshown map[object.ID]bool
 }
 
 // showInstallation reports whether the remains show that the component is still installed. The work of its install
@@ -54,6 +57,31 @@ func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) e
 			if err := r.findPVCsOf(ctx, item); err != nil {
 				return err
 			}
+		}
+	}
+	return nil
+}
+
+// findUnshown looks for the objects that still belong to a component whose record is lost, although the state does not
+// show them. For example, a suspended create resumes a failed one, and stores no JSON of the objects that this has
+// applied. listed are the objects that the refresh has read so far.
+func (r *refresher) findUnshown(ctx context.Context, listed observe.LiveObjects) error {
+	items := slices.DeleteFunc(slices.Clone(r.in.Record.Inventory), func(item record.Item) bool {
+		return item.Planned != ""
+	})
+	// A missing permission may be the very reason why an object was never applied, so it counts as absent.
+	labelled, unreadable, err := observe.ListAvailable(ctx, r.in.Access, r.in.Owner, items, observe.LeaveOut)
+	if err != nil {
+		return err
+	}
+
+	r.remains.unshown = map[object.ID]bool{}
+	for _, item := range r.in.Record.Inventory {
+		// If a kind cannot be read now, as when its conversion webhook is down, the object may well exist.
+		mayExist := !isGone(labelled[item.ID]) || unreadable[item.ID.GroupKind()] != nil
+		awaitsTakeover := observe.BelongsToRelease(r.in.Access, listed[item.ID], r.in.Record)
+		if (item.Planned == "" && mayExist) || awaitsTakeover {
+			r.remains.unshown[item.ID] = true
 		}
 	}
 	return nil

@@ -91,7 +91,9 @@ func (r *refresher) hasLostApplication() bool {
 
 	// A component without any workload must have had namespaced objects, and lost all of them. Otherwise, the loss
 	// of its record alone would count.
-	stillExists := func(item record.Item) bool { return isNamespacedPart(item) && r.result.StateJSON[item.Key] != "" }
+	stillExists := func(item record.Item) bool {
+		return isNamespacedPart(item) && (r.result.StateJSON[item.Key] != "" || r.remains.unshown[item.ID])
+	}
 	return slices.ContainsFunc(inventory, isNamespacedPart) && !slices.ContainsFunc(inventory, stillExists)
 }
 

@@ -18,4 +18,5 @@
 //   - What has the rendering found? rendering.go, unused_values.go, lookups.go, influence.go,
 //     render_at_apply.go.
 //   - What may stop the apply? rights.go, denied.go, readiness.go.
+//   - What cannot be rolled back? lost_record.go.
 package notice

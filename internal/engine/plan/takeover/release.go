@@ -142,6 +142,31 @@ func AddRelease(s *session.Access, rec *record.Record, found *release.History) e
 	return nil
 }
 
+// FindMarked returns the release whose takeover a component has begun before it lost its record. It is nil unless the
+// newest revision has the component's mark. Otherwise, Helm has taken the release back, or the user has uninstalled it.
+func FindMarked(
+	ctx context.Context, s *session.Access, id component.Identity, ref record.Release,
+) (*record.MarkedRelease, error) {
+	found, err := release.Find(ctx, s.ProviderCluster(), ref.Namespace, ref.Name)
+	if err != nil {
+		return nil, s.ConnectionError(err)
+	}
+	if found == nil || !found.IsTakenOverBy(id.Key()) {
+		return nil, nil
+	}
+
+	history, err := readHistory(s, id, found)
+	if err != nil {
+		return nil, err
+	}
+	return &record.MarkedRelease{
+		Release:         ref,
+		ObjectNamespace: found.Namespace,
+		CRDs:            history.keysInCRDFolder(),
+		Secrets:         history.noteSecrets(s),
+	}, nil
+}
+
 // itemOfRelease returns the inventory entry of an object that Helm has applied. Hooks count as
 // completed, so that their absence does not make them run again.
 func itemOfRelease(want *component.Want, stamper record.Stamper, stateJSON string) record.Item {

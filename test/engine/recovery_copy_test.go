@@ -84,6 +84,95 @@ func TestACopyDoesNotTakeTheClusterWideObjects(t *testing.T) {
 	original.mustDestroy()
 }
 
+// asItsAdministrator continues a story as a user who only administers its namespace.
+func (s *story) asItsAdministrator() *story {
+	s.Helper()
+	clusterID, err := s.others.ID(s.Context())
+	s.must(err)
+	s.engine = s.asNamespaceAdmin(clusterID)
+	return s
+}
+
+func TestTheAdministratorOfACopyAdoptsItsObjects(t *testing.T) {
+	t.Parallel()
+	const installHook = "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: seed, annotations: {helm.sh/hook: pre-install}}}"
+	template := generatedLogin + releasedMaps("app") + installHook
+	original := newRig(t).chartStory("c", template)
+	original.mustApply()
+	copied := original.importCopy().asItsAdministrator()
+
+	// The first apply fails before it adopts an object, and its retry is not refused.
+	copied.template(template + withFailingPods(hookJob("check", "pre-upgrade", "")))
+	_, err := copied.apply()
+	copied.wantError(err, "pre-upgrade hook")
+	copied.component.Source = original.component.Source
+	copied.mustApply()
+	copied.compare(original.serverPassword(), copied.serverPassword())
+	copied.compare("", copied.record().CopiedFrom)
+
+	// The copy of the install hook still names the original, which stops neither an update nor a destroy.
+	copied.template(template + releasedMaps("added"))
+	copied.mustApply()
+	copied.mustDestroy()
+	copied.compare(true, copied.live("Secret/login") == nil && copied.live("ConfigMap/app") == nil)
+	copied.wantNoWriteIn(original.namespace)
+	original.wantNothingToDo()
+}
+
+func TestTheAdministratorOfACopyTakesNothingFromTheOriginal(t *testing.T) {
+	t.Parallel()
+	const refusal = "Object belongs to another component"
+	mapIn := func(namespace string) string {
+		return "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: shared, namespace: " + namespace + "}}\n"
+	}
+	begin := func(t *testing.T, manifests string) (original, copied *story) {
+		t.Parallel()
+		original = newRig(t).story("c", configMap("app")+manifests)
+		original.mustApply()
+		return original, original.importCopy()
+	}
+	// mayAlsoUse lets the administrator of the copy use a resource in all namespaces.
+	mayAlsoUse := func(copied *story, group, resource string) {
+		copied.create(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: NAMESPACE-more},
+  rules: [{apiGroups: ["` + group + `"], resources: [` + resource + `], verbs: ["*"]}]}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: NAMESPACE-more},
+  roleRef: {kind: ClusterRole, name: NAMESPACE-more}, subjects: [{kind: User, name: NAMESPACE}]}`)
+	}
+
+	t.Run("an object in another namespace", func(t *testing.T) {
+		original, copied := begin(t, mapIn("NAMESPACE"))
+		mayAlsoUse(copied, "", "configmaps")
+		copied.asItsAdministrator().wantRefused(refusal, "ConfigMap/"+original.namespace+"/shared")
+	})
+	t.Run("a cluster-wide object", func(t *testing.T) {
+		original, copied := begin(t, "\n---\n"+serverRole)
+		original.leaves(original.parse(serverRole)[0])
+		mayAlsoUse(copied, "rbac.authorization.k8s.io", "clusterroles")
+		copied.asItsAdministrator().wantRefused(refusal, "ClusterRole.rbac.authorization.k8s.io/"+original.namespace)
+	})
+	t.Run("an object with a controller", func(t *testing.T) {
+		_, copied := begin(t, "")
+		owner := copied.create(configMap("operator"))[0]
+		copied.edit("ConfigMap/app", `{"metadata": {"ownerReferences": [{"apiVersion": "v1", "kind": "ConfigMap", "name": "operator",
+  "controller": true, "uid": "`+string(owner.GetUID())+`"}]}}`)
+		copied.asItsAdministrator().wantRefused("ConfigMap/NAMESPACE/app", "operator")
+	})
+	t.Run("an object that the readable record of the original lists", func(t *testing.T) {
+		original, copied := begin(t, "")
+		original.write(configMap("app") + mapIn(copied.namespace))
+		original.mustApply()
+		copied.write(configMap("app") + mapIn("NAMESPACE"))
+		copied.wantRefused(refusal, "ConfigMap/NAMESPACE/shared")
+	})
+	t.Run("without a copied record", func(t *testing.T) {
+		_, copied := begin(t, "")
+		copied.remove(serverRecord)
+		copied.prior = nil
+		copied.asItsAdministrator().wantRefused(refusal, "ConfigMap/NAMESPACE/app")
+	})
+}
+
 func TestACopyDuringATakeoverLeavesTheReleaseAlone(t *testing.T) {
 	original := newHelmRelease(t, "helm3", releasedMaps("app"))
 	original.must(original.upgrade())

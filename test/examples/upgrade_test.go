@@ -21,7 +21,7 @@ import (
 // writers are commits that wrote the formats of the record.
 var writers = map[int]string{
 	1: "a386b27", 2: "6a89630", 3: "b882461", 4: "bec59a2", 5: "1d17278", 6: "cb47281", 7: "afddf91", 8: "892f29e", 9: "f765e279",
-	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "3274ed2", 14: "970db87",
+	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "3274ed2", 14: "2f03cbf9",
 }
 
 // releasedFormats are the formats whose writers count as releases.
@@ -30,7 +30,7 @@ var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, lastReleasedFormat}
 const lastReleasedFormat = 14
 
 // laterReleases are further commits with that format.
-var laterReleases = []string{recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351"}
+var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351"}
 
 // recreatingRelease recreates a ServiceAccount that is a hook.
 const recreatingRelease = "cd6a7dd"

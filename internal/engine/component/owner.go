@@ -12,6 +12,9 @@ type Owner struct {
 	ID, Hash string
 	// HasFormerLabels means that some of its objects may still have the ownership labels of record format 1.
 	HasFormerLabels bool
+	// CopiedFrom is the ID of the original if the component is a restored copy in another namespace. The copied
+	// objects still name that owner. It is empty if the original has objects in this namespace itself.
+	CopiedFrom string
 }
 
 // NewOwner returns the owner for a component.

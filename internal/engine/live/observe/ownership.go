@@ -49,7 +49,13 @@ func OwnershipOf(
 
 	// The label names another owner. That does not count if its record is gone, or no longer lists the object. After an
 	// error, listed is true.
-	listed, err := record.MayHaveInInventory(ctx, s, liveOwner, object.IDOf(live))
+	isListed := record.MayHaveInInventory
+	if owner.CopiedFrom != "" && liveOwner.ID == owner.CopiedFrom && live.GetNamespace() == c.Namespace {
+		// A restore has copied the object together with the record. The team that gets the copy may not be allowed
+		// to read the original.
+		isListed = record.IsKnownToHaveInInventory
+	}
+	listed, err := isListed(ctx, s, liveOwner, object.IDOf(live))
 	if listed {
 		return component.Foreign, err
 	}

@@ -1,6 +1,10 @@
 package record
 
-import "github.com/kubewave/terraform-provider-component/internal/engine/component"
+import (
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+)
 
 // moveTo corrects a record that was read in a namespace. A backup tool can restore a namespace under another name,
 // and the copy of the record then still describes the original.
@@ -11,6 +15,12 @@ func (r *Record) moveTo(namespace string) {
 	r.Namespace = namespace
 	if !r.isCopyIn(namespace) {
 		return
+	}
+
+	r.CopiedFrom = r.OwnerID
+	if slices.ContainsFunc(r.Inventory, func(item Item) bool { return item.ID.Namespace == namespace }) {
+		// The original deploys into this namespace, too. So an object with its label may be no copy.
+		r.CopiedFrom = ""
 	}
 
 	clusterID, _, _, _ := component.LiveOwner{ID: r.OwnerID}.ParseID()

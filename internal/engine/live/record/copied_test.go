@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // bareRecord has only what a copy keeps.
@@ -40,6 +41,18 @@ func recordWithObjects(namespace, ownerNamespace string) *Record {
 	return rec
 }
 
+// copyOf is what remains of a record in another namespace.
+func copyOf(original, namespace string) *Record {
+	rec := bareRecord(namespace, namespace)
+	rec.CopiedFrom = component.NewOwner("uid", original, "web").ID
+	return rec
+}
+
+func withObjectIn(namespace string, rec *Record) *Record {
+	rec.Inventory = append(rec.Inventory, Item{ID: object.ID{Kind: "ConfigMap", Namespace: namespace, Name: "shared"}})
+	return rec
+}
+
 func TestRecordBelongsToTheNamespaceOfItsSecret(t *testing.T) {
 	for name, c := range map[string]struct {
 		stored *Record
@@ -54,7 +67,17 @@ func TestRecordBelongsToTheNamespaceOfItsSecret(t *testing.T) {
 		"a copy forgets the objects of the original": {
 			stored: recordWithObjects("prod", "prod"),
 			readIn: "copy",
+			want:   copyOf("prod", "copy"),
+		},
+		"a copy does not name an original that has objects in its namespace": {
+			stored: withObjectIn("copy", recordWithObjects("prod", "prod")),
+			readIn: "copy",
 			want:   bareRecord("copy", "copy"),
+		},
+		"a saved copy still names its original": {
+			stored: copyOf("prod", "copy"),
+			readIn: "copy",
+			want:   copyOf("prod", "copy"),
 		},
 		"an applied copy keeps its objects": {
 			stored: recordWithObjects("prod", "copy"),
@@ -64,7 +87,7 @@ func TestRecordBelongsToTheNamespaceOfItsSecret(t *testing.T) {
 		"an applied copy that returns to the first namespace forgets them": {
 			stored: recordWithObjects("prod", "copy"),
 			readIn: "prod",
-			want:   bareRecord("prod", "prod"),
+			want:   copyOf("copy", "prod"),
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -111,6 +111,22 @@ func HasCopiedOwnerLabels(ctx context.Context, access *session.Access, id object
 // MayHaveInInventory reports whether an owner may have an object in its inventory. In doubt, and with an error, it returns true,
 // so that nobody takes the object away from that owner.
 func MayHaveInInventory(ctx context.Context, access *session.Access, owner component.LiveOwner, id object.ID) (bool, error) {
+	const ifUnreadable = true
+	return hasInInventory(ctx, access, owner, id, ifUnreadable)
+}
+
+// IsKnownToHaveInInventory is like [MayHaveInInventory], but false if the owner's record is forbidden or damaged.
+func IsKnownToHaveInInventory(
+	ctx context.Context, access *session.Access, owner component.LiveOwner, id object.ID,
+) (bool, error) {
+	const ifUnreadable = false
+	return hasInInventory(ctx, access, owner, id, ifUnreadable)
+}
+
+// hasInInventory asks the record of an owner. ifUnreadable is the result if that is forbidden or damaged.
+func hasInInventory(
+	ctx context.Context, access *session.Access, owner component.LiveOwner, id object.ID, ifUnreadable bool,
+) (bool, error) {
 	_, namespace, name, ok := owner.ParseID()
 	if !ok {
 		// The owner is no component of this provider, so there is no record to ask.
@@ -119,7 +135,7 @@ func MayHaveInInventory(ctx context.Context, access *session.Access, owner compo
 
 	rec, err := OpenStore(access, namespace, name).Load(ctx)
 	if isForbiddenOrUnreadable(err) {
-		return true, nil
+		return ifUnreadable, nil
 	}
 	if err != nil {
 		return true, err

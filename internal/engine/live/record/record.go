@@ -33,6 +33,8 @@ type Record struct {
 	Updated   time.Time `json:"updated"`
 	// HasBackup means that the component may have a [Backup].
 	HasBackup bool `json:"hasBackup,omitempty"`
+	// CopiedFrom is [component.Owner.CopiedFrom]. It stays until an apply has succeeded.
+	CopiedFrom string `json:"copiedFrom,omitempty"`
 
 	Artifact Artifact `json:"artifact"`
 	// Chart means that the objects come from a Helm chart, which may ask what the cluster offers.
@@ -177,6 +179,7 @@ func (r *Record) Identity(access *session.Access) component.Identity {
 func (r *Record) Owner() component.Owner {
 	owner := component.OwnerWithID(r.OwnerID)
 	owner.HasFormerLabels = r.HasFormerLabels
+	owner.CopiedFrom = r.CopiedFrom
 	return owner
 }
 

@@ -15,9 +15,12 @@ type Options struct {
 	// IsReplaced reports whether the component with an owner ID is deleted in the same run. It covers tainted
 	// instances, because Terraform does not tell that a create replaces one. It may be nil.
 	IsReplaced func(owner string) bool
-	// DispositionOfExisting says what the run does with an existing component that a create finds under its own
+	// DispositionOfExisting says what the run does with a complete component that a create finds under its own
 	// name. It may be nil.
 	DispositionOfExisting func(owner string) replacements.Disposition
+	// IsUnfinishedManaged reports whether another resource of the run manages an unfinished component that a create
+	// finds under its own name. It gets the instance ID of the record, and may be nil.
+	IsUnfinishedManaged func(instanceID string) bool
 	// UnknownSettings says that a policy or a timeout is not known yet, so that the plan consists of the planned values
 	// only.
 	UnknownSettings bool
@@ -69,6 +72,9 @@ func (o Options) DispositionOf(base record.Baseline) replacements.Disposition {
 	case o.DispositionOfExisting != nil && record.IsComplete(base.Record):
 		// Only the plans of the other resources can tell whether it is tainted, or managed by one of them.
 		return o.DispositionOfExisting(base.Record.OwnerID)
+	case o.IsUnfinishedManaged != nil && !record.IsComplete(base.Record) && o.IsUnfinishedManaged(base.Record.Instance):
+		// After a rename without a moved block, the former resource would delete what this create resumes.
+		return replacements.Managed
 	}
 	return replacements.Unclaimed
 }

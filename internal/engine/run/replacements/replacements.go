@@ -53,25 +53,29 @@ type Tracker struct {
 	mu sync.Mutex
 	// unplanned has the owner of each instance that was read, but has no plan yet, by the ID of the instance.
 	unplanned map[string]string
-	// planned contains the instances with a planned update or deletion.
-	planned map[string]bool
+	// planned contains the instances with a planned update or deletion, and updatedInstances only the former.
+	planned, updatedInstances map[string]bool
 	// updated and deleted contain the owners of these instances.
 	updated, deleted map[string]bool
 	// foundByCreate contains the owners whose component a create expects to get. The value says whether that create
 	// has adoption_policy = "Always", which lets it take over a component that is deleted in the same run.
 	foundByCreate map[string]bool
-	nextPlan      chan struct{} // closed when the next update or deletion is planned
+	// resumedByCreate is the same for unfinished components, by the ID of the instance that the record names.
+	resumedByCreate map[string]bool
+	nextPlan        chan struct{} // closed when the next update or deletion is planned
 }
 
 // NewTracker returns the tracker of one run.
 func NewTracker() *Tracker {
 	return &Tracker{
-		unplanned:     map[string]string{},
-		planned:       map[string]bool{},
-		updated:       map[string]bool{},
-		deleted:       map[string]bool{},
-		foundByCreate: map[string]bool{},
-		nextPlan:      make(chan struct{}),
+		unplanned:        map[string]string{},
+		planned:          map[string]bool{},
+		updatedInstances: map[string]bool{},
+		updated:          map[string]bool{},
+		deleted:          map[string]bool{},
+		foundByCreate:    map[string]bool{},
+		resumedByCreate:  map[string]bool{},
+		nextPlan:         make(chan struct{}),
 	}
 }
 
@@ -117,7 +121,7 @@ func (t *Tracker) NoteRefresh(instance Instance) {
 }
 
 // NotePlan notes that an update or a deletion of an instance is planned, so that no create
-// replaces it. It reports whether a create was already planned as its replacement. Then two
+// replaces it. It reports whether a create was already planned that replaces or resumes it. Then two
 // resources have the same identity, and the plan must fail. During an apply, they are a deposed
 // instance and its successor, which is no contradiction.
 func (t *Tracker) NotePlan(instance Instance, deleted bool) (contradicts bool) {
@@ -130,13 +134,15 @@ func (t *Tracker) NotePlan(instance Instance, deleted bool) (contradicts bool) {
 		t.deleted[instance.Owner] = true
 	} else {
 		t.updated[instance.Owner] = true
+		t.updatedInstances[instance.ID] = true
 	}
 
 	// Wake the creates that wait in awaitPlans.
 	close(t.nextPlan)
 	t.nextPlan = make(chan struct{})
 
-	return t.dispositionOf(instance.Owner) == Managed && !t.HasCreated()
+	wantedByCreate := t.dispositionOf(instance.Owner) == Managed || t.blocksResumption(instance.ID)
+	return wantedByCreate && !t.HasCreated()
 }
 
 // WasPlanned reports whether this tracker has seen a plan for an instance. An apply has a tracker of its own, and
@@ -147,7 +153,7 @@ func (t *Tracker) WasPlanned(instance Instance) bool {
 	return t.planned[instance.ID]
 }
 
-// NoteExisting notes that a create has found a component under its name, and returns what is known about that.
+// NoteExisting notes that a create has found a complete component under its name, and returns what is known about that.
 //
 // If the create has adoption_policy = "Always", it first waits for the plan of the instance that has the component.
 // That may be a deposed one. Then the create takes the component over, and its plan has to show the fields that it
@@ -180,6 +186,27 @@ func (t *Tracker) dispositionOf(owner string) Disposition {
 		return Managed
 	}
 	return Unclaimed
+}
+
+// NoteUnfinished notes that a create has found an unfinished component, whose record has the ID of an instance. It
+// reports whether another resource manages that component. If the plan of that resource is still to come, it fails.
+//
+// The owner would not do instead of the ID. A killed create_before_destroy leaves a deposed instance with the same
+// owner, whose deletion spares the component.
+func (t *Tracker) NoteUnfinished(instanceID string, adoptsAlways bool) (managed bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.resumedByCreate[instanceID] = adoptsAlways
+	return t.blocksResumption(instanceID)
+}
+
+// blocksResumption reports whether the run updates or deletes an instance whose unfinished component a create has
+// found. The caller holds the lock.
+func (t *Tracker) blocksResumption(instanceID string) bool {
+	adoptsAlways, found := t.resumedByCreate[instanceID]
+	// If create_before_destroy fails before it saves the record, that keeps the ID of the deposed instance. As in
+	// dispositionOf, adoption_policy = "Always" gets past the deletion of such an instance.
+	return found && (t.updatedInstances[instanceID] || (t.planned[instanceID] && !adoptsAlways))
 }
 
 // IsReplaced reports whether a create replaces an owner's instance, because that was read and gets no plan within

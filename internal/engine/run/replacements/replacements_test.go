@@ -135,3 +135,47 @@ func TestPlansCreate(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestACreateResumesUnlessTheRecordedInstanceHasAPlan(t *testing.T) {
+	recorded := Instance{ID: "1", Owner: "shop/web"}
+	deposed := Instance{ID: "0", Owner: "shop/web"}
+	for name, c := range map[string]struct {
+		planned                   Instance
+		deleted, consent, refused bool
+	}{
+		"the resource has another address":                  {planned: recorded, deleted: true, refused: true},
+		"another resource keeps the component":              {planned: recorded, refused: true},
+		"consent does not take it from another resource":    {planned: recorded, consent: true, refused: true},
+		"consent takes it from an instance that is deleted": {planned: recorded, deleted: true, consent: true},
+		"a killed create has left a deposed instance":       {planned: deposed, deleted: true},
+		"the instance is tainted":                           {planned: Instance{ID: "2", Owner: "shop/db"}},
+	} {
+		// The refresh is missing with -refresh=false.
+		for _, order := range []string{"rpc", "rcp", "prc", "pcr", "crp", "cpr", "pc", "cp"} {
+			tracker := NewTracker()
+			refused := false
+			for _, step := range order {
+				switch step {
+				case 'r':
+					tracker.NoteRefresh(recorded)
+				case 'p':
+					refused = tracker.NotePlan(c.planned, c.deleted) || refused
+				case 'c':
+					refused = tracker.NoteUnfinished(recorded.ID, c.consent) || refused
+				}
+			}
+			if refused != c.refused {
+				t.Errorf("%s, with refresh, plan and create in the order %s: refused is %v", name, order, refused)
+			}
+		}
+	}
+}
+
+func TestTheApplyDeletesTheDeposedInstanceOfAResumedComponent(t *testing.T) {
+	tracker := NewTracker()
+	tracker.NoteUnfinished("1", false)
+	tracker.NoteCreateRequested()
+	if tracker.NotePlan(Instance{ID: "1", Owner: "shop/web"}, true) {
+		t.Error("the plan of the deletion fails")
+	}
+}

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
@@ -172,4 +174,53 @@ func TestTheRunMayCreateADependency(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.wantNothingToDo()
+}
+
+// taintedPlan plans the create that follows the taint of the story's resource.
+func (s *story) taintedPlan() (*plan.Plan, error) {
+	return s.engine.Plan(s.Context(), s.component, nil, plan.Options{
+		IsReplaced:            func(owner string) bool { return owner == s.prior.Private.Owner },
+		DispositionOfExisting: func(string) replacements.Disposition { return replacements.Replaced },
+	})
+}
+
+func TestAReplacementNeedsItsDependenciesAtPlan(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", configMap("a"))
+	s.mustApply()
+	s.write(dependent(configMap("a"), "/namespaces/NAMESPACE/ConfigMap/b"))
+	const absent, addDependsOn = "ConfigMap/NAMESPACE/b, which exists neither", "Add the resource that creates it"
+
+	_, err := s.engine.Plan(t.Context(), s.component, nil, plan.Options{Replaces: &s.prior.Private})
+	s.wantError(err, absent, "Create the object first")
+	s.wantOmits(full(err), addDependsOn, "untaint")
+
+	_, err = s.taintedPlan()
+	s.wantError(err, absent, "Create the object first", "terraform untaint component.NAME")
+	s.wantOmits(full(err), addDependsOn)
+
+	// After untaint, the plan is an update.
+	s.wantSays(s.planWarnings(), absent)
+
+	s.create(configMap("b"))
+	_, err = s.taintedPlan()
+	s.must(err)
+}
+
+func TestAResumedInstallationOnlyWarnsOfAnAbsentDependency(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", configMap("a")+withFailingPods(hookJob("fails", "pre-install", "")))
+	_, err := s.apply()
+	s.wantError(err, "Job.batch/NAMESPACE/fails")
+	s.write(dependent(configMap("a"), "/namespaces/NAMESPACE/ConfigMap/b"))
+	wantWarning := func() {
+		t.Helper()
+		planned, err := s.taintedPlan()
+		s.must(err)
+		s.wantSays(text(planned.Checked.Warnings), "ConfigMap/NAMESPACE/b, which exists neither")
+	}
+
+	wantWarning()
+	s.remove("Secret/component.c")
+	wantWarning()
 }

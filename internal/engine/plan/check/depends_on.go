@@ -89,6 +89,38 @@ func (a absentDependency) Error() string {
 	return fmt.Sprintf("it depends on %s, which exists neither in the component nor in the cluster", object.ID(a))
 }
 
+// judgeAbsent decides whether the problems about absent dependencies fail the plan. Another resource may still create
+// these objects, so a plan usually warns, and the apply checks again. That is too late for a replacement, which has
+// deleted the old component by then.
+func judgeAbsent(req Request, problems []error) ([]error, []notice.Notice) {
+	const replacementAdvice = "The replacement would delete the component before it knows whether that object appears, " +
+		"even with depends_on. Create the object first, or remove it from the annotation config.kubernetes.io/depends-on."
+
+	// Options.Replaces comes first, because Replaced also holds for -replace, where untaint does not help.
+	switch {
+	case req.Options.Apply:
+		return problems, nil
+	case req.Options.Replaces != nil:
+		return withAdviceOnAbsent(problems, replacementAdvice), nil
+	case req.Replaced && req.Preview.Baseline.Record != nil:
+		// Without a record, Replaced also holds for a failed first installation, which the create resumes.
+		return withAdviceOnAbsent(problems, replacementAdvice+
+			" To update the component instead of replacing it, run:\n  terraform untaint component.NAME"), nil
+	}
+	return deferAbsent(problems)
+}
+
+// withAdviceOnAbsent replaces the advice of the problems about absent dependencies, and returns all problems.
+func withAdviceOnAbsent(problems []error, advice string) []error {
+	for _, problem := range problems {
+		objectErr, _ := errors.AsType[*fault.ObjectError](problem)
+		if _, isAbsent := errors.AsType[absentDependency](problem); isAbsent {
+			objectErr.Advice = advice
+		}
+	}
+	return problems
+}
+
 // deferAbsent turns the problems about absent dependencies into notices, because the run may still create these
 // objects.
 func deferAbsent(problems []error) (rest []error, notices []notice.Notice) {

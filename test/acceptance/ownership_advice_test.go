@@ -97,3 +97,23 @@ func TestAccAdvisedImportAndReconcilePolicy(t *testing.T) {
 	s.apply()
 	s.expectPrinted("theirs", page, "data", "k")
 }
+
+func TestAccAdvisedImportAfterADestroyWithAnOlderState(t *testing.T) {
+	s := newStory(t, "advice-older")
+	s.files(oneMap)
+	s.component()
+	s.apply()
+	// Another state installs the component again, so that the first one is out of date.
+	s.delete("Secret/NAMESPACE/component.web")
+	later := s.another()
+	later.files(oneMap)
+	later.component()
+	later.terraform(0, approved...)
+
+	said := s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
+	_, ofApply, _ := strings.Cut(said, "was not deleted")
+	s.expectSays(ofApply, "If no resource manages the component")
+	s.expectExists(oneMapID)
+	s.importAsAdvised(ofApply)
+	s.destroy()
+}

@@ -23,6 +23,21 @@ func TestAccAdvisedAdoptionFromAHelmRelease(t *testing.T) {
 	s.expectPrinted("of web", page, "data", "k")
 }
 
+func TestAccAdvisedTakeoverBeforeAReplacement(t *testing.T) {
+	s := newStory(t, "advice-replace")
+	s.files(minimalChart)
+	s.file("chart/templates/page.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: page}}")
+	s.helmCLI("helm3", "install web ./chart --create-namespace")
+	s.chart()
+	s.terraform(0, "import", "component.web", s.place("helm:NAMESPACE/web"))
+
+	said := s.refused("-replace=component.web")
+	s.expectSays(said, "apply once without -replace")
+	s.expectOmits(said, "terraform import")
+	s.apply()
+	s.plan("-replace=component.web")
+}
+
 func TestAccAdvisedImportOfAReleaseWithoutAName(t *testing.T) {
 	s := newStory(t, "advice-nameless")
 	s.files(minimalChart)

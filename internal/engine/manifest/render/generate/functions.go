@@ -121,12 +121,13 @@ func OrderedFunctions() template.FuncMap {
 // number allows only one variable, so the number becomes a sequence of pairs. Other values stay as they are.
 func withLoopKeys(over any) any {
 	number := reflect.ValueOf(over)
-	if !number.CanInt() {
+	if !number.CanInt() && !number.CanUint() {
 		return over
 	}
 
+	count := number.Convert(reflect.TypeFor[int]()).Int()
 	return iter.Seq2[int, any](func(yield func(int, any) bool) {
-		for i := range int(number.Int()) {
+		for i := range int(count) {
 			// As in the original loop, the item has the type of the number.
 			if !yield(i, reflect.ValueOf(i).Convert(number.Type()).Interface()) {
 				return

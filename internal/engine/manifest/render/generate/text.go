@@ -8,9 +8,10 @@ import (
 	"text/template/parse"
 )
 
-// Calls returns the kinds of functions that a text calls if it is evaluated as a template with the
-// given left delimiter. It only searches for words, and may also find some that are not calls.
-func Calls(text, left string) map[Kind]bool {
+// Calls returns the kinds of functions that a text calls if it is evaluated as a chart's template.
+// It only searches for words, and may also find some that are not calls.
+func Calls(text string) map[Kind]bool {
+	const left = "{{"
 	found := map[Kind]bool{}
 	for {
 		at := strings.Index(text, left)
@@ -19,13 +20,12 @@ func Calls(text, left string) map[Kind]bool {
 		}
 		text = text[at+len(left):]
 
-		// Search up to the end of the action, or of the line if the action is not closed. With other delimiters, the
-		// right one is unknown here, so search all the remaining text.
+		// Search up to the end of the action, or of the line if the action is not closed.
 		end := endOfAction(text)
 		if end < 0 {
 			end = strings.Index(text, "\n")
 		}
-		if left != "{{" || end < 0 {
+		if end < 0 {
 			end = len(text)
 		}
 

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -16,6 +17,7 @@ func TestAPasswordStays(t *testing.T) {
 		"after a quote in a comment": {
 			"app/a.yaml": "{{/* {{ .a }} or `{{` */}}{{ printf \"%s\"\n(randAlphaNum 24) }} `",
 		},
+		"in a text that the template composes": {"app/a.yaml": `{{ tpl (printf "{{ %s%s 24 }}" "rand" "AlphaNum") . }}`},
 		"in an included file": {
 			"app/a.yaml":          `{{ tpl (readFile "../shared/password.tpl") . }}`,
 			"app/" + ConfigFile:   "includedFiles: [../shared/password.tpl]",
@@ -40,5 +42,55 @@ func TestAPasswordStays(t *testing.T) {
 				t.Errorf("the second evaluation differs (-first +second):\n%s", diff)
 			}
 		})
+	}
+}
+
+// Loops and includes are rewritten for the session, even if they generate nothing.
+func TestAFolderThatGeneratesNothing(t *testing.T) {
+	t.Parallel()
+	const helper = `{{ define "item" }}[{{ . }}]{{ end }}`
+	for text, want := range map[string]string{
+		`{{ range $i, $v := list "a" "b" }}{{ $i }}{{ include "item" $v }}{{ end }}`:             "0[a]1[b]",
+		`{{ range $k, $v := dict "b" 2 "a" 1 }}{{ $k }}{{ template "item" $v }}{{ end }}`:        "a[1]b[2]",
+		`{{ range list }}{{ include "item" . }}{{ else }}none{{ end }}`:                          "none",
+		`{{ range list nil }}{{ include "item" "null" }}{{ end }}`:                               "[null]",
+		`{{ range 2 }}{{ . | include "item" }}{{ end }}`:                                         "[0][1]",
+		`{{ range bitwiseOr 1 2 }}{{ include "item" . }}{{ end }}`:                               "[0][1][2]",
+		`{{ $last := 0 }}{{ range $last = list 1 2 }}{{ tpl "{{ . }}" . }}{{ end }}-{{ $last }}`: "12-2",
+	} {
+		result, err := Evaluate(t.Context(), input(map[string]string{"a.yaml": helper + text}))
+		if err != nil {
+			t.Errorf("%s: %v", text, err)
+			continue
+		}
+		if got := contents(t, result)["a.yaml"]; got != want || result.Generated != nil {
+			t.Errorf("%s: got %q and the values %v, want %q and none", text, got, result.Generated, want)
+		}
+	}
+}
+
+func TestStoredValuesOutlastAVersionThatGeneratesNothing(t *testing.T) {
+	t.Parallel()
+	first, err := Evaluate(t.Context(), input(map[string]string{"a.yaml": `{{ randAlphaNum 24 }}`}))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	in := input(map[string]string{"a.yaml": "fixed"})
+	in.Generated = first.Generated
+	second, err := Evaluate(t.Context(), in)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(second.Generated) != 1 || !cmp.Equal(first.Generated, second.Generated) {
+		t.Errorf("the values were %v, and are %v", first.Generated, second.Generated)
+	}
+}
+
+func TestAnErrorQuotesTheCodeOfTheAuthor(t *testing.T) {
+	t.Parallel()
+	_, err := one(t, nil, `{{ include 7 . }}`)
+	if err == nil || !strings.HasSuffix(err.Error(), `line 1: expected string; found 7`) {
+		t.Errorf("got %v", err)
 	}
 }

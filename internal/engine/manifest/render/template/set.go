@@ -40,7 +40,7 @@ type templateSet struct {
 	// currentFile is the index in sources of the file that is being parsed or executed. run is its execution.
 	currentFile int
 	run         *run
-	// session generates the values of random functions; nil if there are none.
+	// session generates the values of random functions; nil if only the errors are needed.
 	session *generate.Session
 }
 

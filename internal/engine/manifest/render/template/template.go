@@ -74,25 +74,17 @@ func Evaluate(ctx context.Context, in Input) (*Result, error) {
 		return nil, err
 	}
 
-	// The session makes random functions return their stored values. It is nil if no template seems to call one.
-	session, err := newSession(in, groups, nil)
-	if err != nil {
-		return nil, err
-	}
-
+	// The session makes random functions return their stored values.
+	session := newSession(in, groups, nil)
 	result, err := evaluateGroups(ctx, in, groups, session)
-	if session != nil && err == nil {
-		if former := session.MovedCalls(); former != nil {
-			// A call has moved, for example into another helper template, and so has missed its stored password. That
-			// only shows at the end of an evaluation. Evaluate again, so that the call gets the password.
-			if session, err = newSession(in, groups, former); err != nil {
-				return nil, err
-			}
-			result, err = evaluateGroups(ctx, in, groups, session)
-		}
+	if former := session.MovedCalls(); former != nil && err == nil {
+		// A call has moved, for example into another helper template, and so has missed its stored password. That
+		// only shows at the end of an evaluation. Evaluate again, so that the call gets the password.
+		session = newSession(in, groups, former)
+		result, err = evaluateGroups(ctx, in, groups, session)
 	}
 
-	if err != nil && session != nil && ctx.Err() == nil {
+	if err != nil && ctx.Err() == nil {
 		// The session has rewritten the calls in the templates, so the messages quote code that the author has
 		// not written. Without a session, the same failure is reported with the original code.
 		if _, originalErr := evaluateGroups(ctx, in, groups, nil); originalErr != nil {
@@ -102,17 +94,13 @@ func Evaluate(ctx context.Context, in Input) (*Result, error) {
 
 	if result != nil {
 		result.Notes = notes
-		result.Generated = in.Generated
-		if session != nil {
-			result.Generated = session.Values()
-		}
+		result.Generated = session.Values()
 	}
 	return result, err
 }
 
 // evaluateGroups evaluates the folders, and builds a file system of their outputs and all other files of the source.
-// A folder that fails does not stop the others. session is nil if templates generate nothing, or if only the errors are
-// needed.
+// A folder that fails does not stop the others. session is nil if only the errors are needed.
 func evaluateGroups(ctx context.Context, in Input, groups []*group, session *generate.Session) (*Result, error) {
 	result := &Result{files: map[string]*output{}, groups: groups}
 	var problems []error

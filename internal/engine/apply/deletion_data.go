@@ -77,16 +77,8 @@ func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObject
 // passwordSecretsToKeep returns the Secrets that a replacement keeps together with volumes. The create reads the
 // generated values from them, so that a database still accepts its password.
 func (d *deletion) passwordSecretsToKeep(live observe.LiveObjects) []object.ID {
-	hasVolumes := slices.ContainsFunc(d.ledger.Record().Inventory, func(item record.Item) bool {
-		kind := item.ID.GroupKind()
-		// HasVolumes covers PVCs, PersistentVolumes and StatefulSets. A custom resource is only in toKeep if it
-		// owns PVCs.
-		return object.HasVolumes(kind) || (loss.IsCustom(kind) && slices.Contains(d.toKeep, item.ID))
-	})
-
 	switch {
-	case d.Approved != nil, !hasVolumes:
-		// No create follows a destroy, and without volumes, no data depends on a password.
+	case !d.leavesVolumesToCreate():
 		return nil
 	case d.hasRecord:
 		// The record has the generated values, by which the Secrets that contain them can be found.
@@ -96,5 +88,16 @@ func (d *deletion) passwordSecretsToKeep(live observe.LiveObjects) []object.ID {
 	// Only the lost record knew which values were generated, so all Secrets stay.
 	return slices.DeleteFunc(slices.Collect(maps.Keys(live)), func(id object.ID) bool {
 		return id.GroupKind() != object.SecretKind
+	})
+}
+
+// leavesVolumesToCreate reports whether this is the deletion of a replacement, and the component has volumes. Only then
+// does data depend on the passwords that the create gets. d.toKeep must have the objects with data.
+func (d *deletion) leavesVolumesToCreate() bool {
+	return d.Approved == nil && slices.ContainsFunc(d.ledger.Record().Inventory, func(item record.Item) bool {
+		kind := item.ID.GroupKind()
+		// HasVolumes covers PVCs, PersistentVolumes and StatefulSets. A custom resource is only in toKeep if it
+		// owns PVCs.
+		return object.HasVolumes(kind) || (loss.IsCustom(kind) && slices.Contains(d.toKeep, item.ID))
 	})
 }

@@ -32,5 +32,5 @@
 //   - When does a workload get its replicas if its autoscaler is removed? autoscalers.go.
 //   - What does the prune postpone, or delete in addition? needed.go, unwanted.go.
 //   - How does an apply end? finish.go, result.go, not_ready.go, grant.go.
-//   - What else does a deletion do? delete_hooks.go, deletion_data.go.
+//   - What else does a deletion do? delete_hooks.go, deletion_data.go, deletion_passwords.go.
 package apply

@@ -44,6 +44,10 @@ func (m *renderCache) get(component, key string, apis []string) *Rendered {
 
 // put remembers a rendering, and drops the oldest one if the component has too many.
 func (m *renderCache) put(component, key string, rendered *Rendered) {
+	if key == "" {
+		return // It would only displace a rendering that can be reused.
+	}
+
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.entries == nil {
@@ -55,10 +59,14 @@ func (m *renderCache) put(component, key string, rendered *Rendered) {
 }
 
 // renderKey returns a hash of all that the objects and their policies depend on, except for the API versions of a
-// cluster. It is empty if that cannot be encoded, and the rendering is then never reused.
+// cluster. It is empty for a rendering that is never reused: if that cannot be encoded, or if objects count as deleted.
 func renderKey(
 	files component.Artifact, in sandbox.Input, c component.Component, release ReleaseState, readsCluster bool,
 ) string {
+	if len(release.deleted) > 0 {
+		return ""
+	}
+
 	// The digest in files stands for the source and its content.
 	content := c.Content
 	in.Files.FS = nil

@@ -15,28 +15,29 @@ import (
 // passwords.
 func SecretsWithValues(values component.Generated, objects map[object.ID]*unstructured.Unstructured) []object.ID {
 	values = Without(values, Times(values))
-
-	found := map[string]bool{}
-	var all, containing []object.ID
-	for id, obj := range objects {
-		if id.GroupKind() != object.SecretKind {
-			continue
-		}
-		all = append(all, id)
-		held := ContainedIn(values, obj)
-		if len(held) > 0 {
-			containing = append(containing, id)
-		}
-		for _, identity := range held {
-			found[identity] = true
-		}
-	}
-
 	// If a value is in none of the Secrets, a template may have transformed it. Then any of them may have it.
-	if len(found) < len(values) {
-		return all
+	anyMayHaveOne := !AreInSecrets(values, objects)
+
+	var ids []object.ID
+	for id, obj := range objects {
+		if id.GroupKind() == object.SecretKind && (anyMayHaveOne || len(ContainedIn(values, obj)) > 0) {
+			ids = append(ids, id)
+		}
 	}
-	return containing
+	return ids
+}
+
+// AreInSecrets reports whether the Secrets among some objects contain all generated values other than times.
+func AreInSecrets(values component.Generated, objects map[object.ID]*unstructured.Unstructured) bool {
+	missing := Without(values, Times(values))
+	for id, obj := range objects {
+		if id.GroupKind() == object.SecretKind {
+			for _, identity := range ContainedIn(missing, obj) {
+				delete(missing, identity)
+			}
+		}
+	}
+	return len(missing) == 0
 }
 
 // ValuesAfterRollback returns the values after a rollback: the former ones, and those that the failed update has

@@ -38,7 +38,7 @@ func (p Preview) Overview() (text string, known bool) {
 	if changesNothing || knowsNothing {
 		return "", sure
 	}
-	return display.Text(overview.Of(c, order)), sure && p.Planned.KnowsAdoptions()
+	return display.Text(overview.Of(c, order)), sure && p.Planned.KnowsAdoptions() && !p.Desired.MayDifferAfterDeletion()
 }
 
 // dependsOnVariables reports whether variables that are known only at apply can alter the overview.

@@ -4,6 +4,8 @@ import (
 	"crypto/rand"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -105,6 +107,8 @@ type Record struct {
 	ReleaseInstalled bool `json:"-"`
 	// ReleaseCRDs is true for the keys of the objects in the release's folder crds/.
 	ReleaseCRDs map[string]bool `json:"-"`
+	// ReleaseManifests are the regular objects of the revision that Helm has deployed last, by key. They are not masked.
+	ReleaseManifests map[string]*unstructured.Unstructured `json:"-"`
 
 	// Regenerated is the attribute regenerate for which values were generated last.
 	Regenerated map[string]string `json:"regenerated,omitempty"`

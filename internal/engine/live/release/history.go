@@ -110,8 +110,12 @@ func (h *History) addEarlier(older []unstructured.Unstructured) {
 	}
 }
 
-// takenOverBy begins the description of the revisions that [MarkTakenOver] has marked.
-const takenOverBy = "superseded by component "
+// The description of a revision that [MarkTakenOver] has marked begins with takenOverBy. It ends with formerStatus and
+// the status before that.
+const (
+	takenOverBy  = "superseded by component "
+	formerStatus = "; was "
+)
 
 // unfinished matches Helm's descriptions of failed and pending revisions.
 var unfinished = regexp.MustCompile(`^((Release|Upgrade|Rollback) ".*" failed|Initial install underway|Preparing upgrade)`)

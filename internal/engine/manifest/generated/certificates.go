@@ -94,3 +94,9 @@ func hasKey(value component.GeneratedValue) bool {
 	_, err := tls.X509KeyPair([]byte(parts[certPart]), []byte(parts[keyPart]))
 	return err == nil
 }
+
+// isSignedBy reports whether a CA has signed a certificate. Both values must be certificates.
+func isSignedBy(value, authority component.GeneratedValue) bool {
+	signed := Certificate(value)
+	return Certificate(authority).CheckSignature(signed.SignatureAlgorithm, signed.RawTBSCertificate, signed.Signature) == nil
+}

@@ -18,7 +18,7 @@ type Pair struct {
 	Rendered, Live *unstructured.Unstructured
 	// Fields are the JSON pointers to the fields of the rendered object that depend on new values.
 	Fields []string
-	// Unmatched are those of the fields that contain a certificate whose CA is generated again; see [Unmatched].
+	// Unmatched are those of the fields that contain a certificate whose chain is generated again; see [Search.ReadBack].
 	Unmatched []string
 }
 

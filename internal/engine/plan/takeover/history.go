@@ -3,6 +3,8 @@ package takeover
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -30,6 +32,8 @@ type helmHistory struct {
 type helmRevision struct {
 	rendered *desired.Rendered
 	planned  preview.Planned
+	// deployed means that Helm has deployed this revision last.
+	deployed bool
 }
 
 // readHistory parses the manifests of a release. Only those of the newest revision must be readable.
@@ -94,7 +98,7 @@ func (h *helmHistory) readRevision(s *session.Access, r *release.Release) (*helm
 	rendered = rendered.WithAutoscalers(h.component.ObjectNamespace())
 
 	planned, err := preview.ValuesOf(rendered, int64(r.Revision), nil, display.Masker{Key: h.Key})
-	return &helmRevision{rendered: rendered, planned: planned}, err
+	return &helmRevision{rendered: rendered, planned: planned, deployed: r.DeployedUntilTakeover()}, err
 }
 
 // wants returns the objects and hooks of all revisions.
@@ -107,6 +111,23 @@ func (h *helmHistory) wants() []*component.Want {
 		}
 	}
 	return wants
+}
+
+// deployedManifests returns the regular objects of the revision that was deployed last, by key. It adds those that
+// only the unfinished revisions after it have. If no revision is deployed, the oldest manifest of an object counts.
+func (h *helmHistory) deployedManifests() map[string]*unstructured.Unstructured {
+	manifests := map[string]*unstructured.Unstructured{}
+	for _, revision := range h.revisions {
+		for _, want := range revision.rendered.Wants {
+			if want.Hook == nil {
+				manifests[want.Key] = want.Object
+			}
+		}
+		if revision.deployed {
+			break
+		}
+	}
+	return manifests
 }
 
 // keysInCRDFolder says for each key whether the newest revision with that object has it in the folder crds/.

@@ -65,6 +65,7 @@ func RecordOfRelease(
 		ReleaseByHelm4:   found.ByHelm4,
 		ReleaseInstalled: true,
 		ReleaseCRDs:      history.keysInCRDFolder(),
+		ReleaseManifests: history.deployedManifests(),
 	}
 	// The objects are in another namespace than the component's record.
 	if found.Namespace != id.Namespace {
@@ -138,6 +139,7 @@ func AddRelease(s *session.Access, rec *record.Record, found *release.History) e
 
 	rec.ReleaseSecrets = history.noteSecrets(s)
 	rec.ReleaseCRDs = history.keysInCRDFolder()
+	rec.ReleaseManifests = history.deployedManifests()
 	rec.ReleaseInstalled = !found.Uninstalled()
 	return nil
 }

@@ -1,15 +1,18 @@
 package engine_test
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // loseFirstAnswers drops the answer to each write after it took effect. A repetition of the write gets its answer.
@@ -87,4 +90,37 @@ func TestStartWithLostAnswers(t *testing.T) {
 	s.component.Stopped = false
 	s.mustApply()
 	s.wantFields(map[string]any{scaledSet + " spec.replicas": int64(2)})
+}
+
+// An error would taint a complete component, so that the next apply replaces it.
+func TestCreateThatIsInterruptedInItsLastWriteSucceeds(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}")
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	r.wire.mu.Lock()
+	r.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
+		savesRecord := req.Method == http.MethodPut && strings.HasSuffix(req.URL.Path, "/secrets/component.c")
+		if !savesRecord || ctx.Err() != nil {
+			return resp, nil
+		}
+		body, err := req.GetBody()
+		if err != nil {
+			return nil, err
+		}
+		if sent, _ := io.ReadAll(body); !strings.Contains(string(sent), `/phase":"Ready"`) {
+			return resp, nil
+		}
+		interrupt()
+		_ = resp.Body.Close()
+		return nil, context.Canceled
+	}
+	r.wire.mu.Unlock()
+
+	_, err := s.applyApproved(ctx, s.mustPlan())
+	r.must(err)
+	r.compare(true, ctx.Err() != nil)
+	r.compare(record.Ready, s.record().Phase)
+	s.wantNothingToDo()
 }

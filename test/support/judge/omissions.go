@@ -88,6 +88,9 @@ func (p *plan) showsChange(c *component, id ID, object States, path string) bool
 		return true
 	case c.unknown, c.detailsUnknown, c.isDeleted() && !object.survives():
 		return c.mayHave(id, object)
+	case c.isDeleted() && c.entryOf(id) == unknownValue:
+		// A replacement keeps a Secret whose certificate it then generates again. A create has no fields in details.
+		return true
 	case p.withoutFields:
 		return c.lists(id) || versionLabel.MatchString(path)
 	}

@@ -171,7 +171,7 @@ func WithFields(entry metav1.ManagedFieldsEntry, fields *fieldpath.Set) metav1.M
 
 // Takeable divides the fields of an entry into those that may be taken over and those that stay with its manager.
 // Fields stay if [mustStay] says so (rules-updates.md, "How an object is updated"), or if they are in keep, which may
-// be nil.
+// be nil. A list item or a map around such fields of keep stays, too, unless the entry loses another field in it.
 func Takeable(entry metav1.ManagedFieldsEntry, keep *fieldpath.Set) (taken, stays *fieldpath.Set, err error) {
 	all, err := FieldsOf(entry)
 	if err != nil {
@@ -184,7 +184,33 @@ func Takeable(entry metav1.ManagedFieldsEntry, keep *fieldpath.Set) (taken, stay
 			stays.Insert(path.Copy())
 		}
 	})
+	if keep == nil {
+		return all.Difference(stays), stays, nil
+	}
+
+	// An apply removes an item of ours that the manifest lacks, whoever manages its fields. So an ignored variable
+	// would not survive the takeover of its item in env.
+	surroundsKept := func(path fieldpath.Path) bool { return !below(keep, path).Empty() }
+	takenLeaves := fieldpath.NewSet()
+	for path := range all.Leaves().Difference(stays).All() {
+		if !surroundsKept(path) {
+			takenLeaves.Insert(path.Copy())
+		}
+	}
+	for path := range all.All() {
+		if surroundsKept(path) && below(takenLeaves, path).Empty() {
+			stays.Insert(path.Copy())
+		}
+	}
 	return all.Difference(stays), stays, nil
+}
+
+// below returns the fields of a set that continue a path, without that path.
+func below(set *fieldpath.Set, path fieldpath.Path) *fieldpath.Set {
+	for _, element := range path {
+		set = set.WithPrefix(element)
+	}
+	return set
 }
 
 // mustStay reports whether a field must stay with its manager. Finalizers and owner

@@ -14,8 +14,7 @@ import (
 
 func TestEachArgumentSaysWhetherItRunsUpgradeHooks(t *testing.T) {
 	counted := []string{
-		"update_policy", "delete_policy", "missing_namespaces_policy", "reapply_interval", "dependencies",
-		"prerequisites", "service_account_name", "sticky", "additional_managed_types", "values_wo_revision", "regenerate", "export",
+		"dependencies", "export", "values_wo_revision", "regenerate",
 		"values_wo", // It counts through values_wo_revision.
 	}
 	for _, name := range slices.Concat(handlingAttributes, clusterAttributes) {

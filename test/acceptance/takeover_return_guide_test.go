@@ -58,7 +58,7 @@ func TestAccReturnGuideKeepsAGeneratedPassword(t *testing.T) {
 
 	g.chart(g.text("Add `(delete_policy = .*?)` to the component"))
 	g.apply()
-	values = g.expectChanged("the delete policy", values, "Job.batch/migrate")
+	values = g.expectChanged("the delete policy", values)
 
 	password, err := base64.StdEncoding.DecodeString(values["Secret/login.password"])
 	if err != nil {

@@ -39,11 +39,11 @@ var readFromState = []string{"service_account_name", "sticky"}
 // inputTexts returns the inputs that affect objects, in a form that can be compared.
 func inputTexts(all map[string]any) map[string]string {
 	texts := map[string]string{}
-	for name, value := range inputsThatCount(all) {
+	for name, value := range comparableInputs(all, component.RunArguments) {
 		texts[name], _ = object.EncodeCanonical([]any{value}) // Inputs are plain values.
 	}
 
-	// A stop runs no hooks, so inputsThatCount omits it. But it does change the workloads.
+	// Of the RunArguments, only a stop changes the workloads.
 	if stopped, _ := all["stopped"].(bool); stopped {
 		texts["stopped"] = "true"
 	}

@@ -42,6 +42,13 @@ func TestGeneration(t *testing.T) {
 		"another way to wait":        {with("wait", "Ready"), with("wait", "Applied"), false},
 		"what a failure means":       {values, with("on_not_ready", "rollback"), false},
 		"another limit":              {values, with("ready_timeout", "20m"), false},
+		"another delete policy":      {values, with("delete_policy", "Orphan"), false},
+		"a policy was recorded":      {with("update_policy", "SsaMerge"), with("update_policy", "SsaMerge"), false},
+		"a field is ignored":         {values, with("ignore_fields", map[string]any{"*": []any{"/spec"}}), false},
+		"a write-only revision":      {values, with("values_wo_revision", "2"), true},
+		"a value is regenerated":     {values, with("regenerate", map[string]any{"*": "1"}), true},
+		"a dependency":               {values, with("dependencies", []any{"database"}), true},
+		"an export":                  {values, with("export", []any{map[string]any{"name": "address"}}), true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			key := record.NewKey()

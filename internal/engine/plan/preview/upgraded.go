@@ -3,10 +3,13 @@ package preview
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // UnchangedSinceUpgrade returns the keys of the objects that an earlier version of the provider has
@@ -54,17 +57,18 @@ func (p Preview) PriorManifestDigests() map[string]string {
 		}
 	}
 
-	// If the source or an input has changed, a new mask or ignored field may be the user's change.
+	// If the source or an input has changed, a new mask or ignored field may be a part of that change.
 	if p.Baseline.Record != nil && p.Generation() != p.Baseline.Record.HookRun.Generation {
 		return digests
 	}
 
-	// With the same source and inputs, only the provider can have changed which fields are masked or ignored.
+	// With the same source and inputs, a new mask or ignored field comes from a newer provider, or from an entry in
+	// sensitive_fields or ignore_fields. Neither is an upgrade of the component.
 	rendered := cmp.Or(p.Desired.Running, p.Desired.Rendered)
 	acceptNewMasks := func(key string, want *component.Want) {
 		before := digests[key]
 		digestChanges := before != "" && before != p.Planned.ManifestDigests[key]
-		if digestChanges && before == p.formerDigest(key, want) {
+		if digestChanges && slices.Contains(p.formerDigests(key, want), before) {
 			digests[key] = p.Planned.ManifestDigests[key]
 		}
 	}
@@ -77,21 +81,33 @@ func (p Preview) PriorManifestDigests() map[string]string {
 	return digests
 }
 
-// formerDigest returns the digest of an object's text without the masks and the ignored fields that are new
-// since the last apply. It is empty if the content of the object is not known.
-func (p Preview) formerDigest(key string, want *component.Want) string {
-	masks := maskerOf(p.Request())
+// formerDigests returns the digests that an object's text can have without the masks and the ignored fields that are
+// new since the last apply. There are none if the content of the object is not known.
+func (p Preview) formerDigests(key string, want *component.Want) (digests []string) {
+	if p.Planned.UnknownContent[key] {
+		return nil
+	}
+
+	masks := p.Masker()
 	former := *want
-	former.Ignored = want.FormerlyIgnored()
 	former.Secrets = maps.Clone(want.Secrets)
 	maps.DeleteFunc(former.Secrets, func(pointer string, _ bool) bool {
 		_, masked := masks.Before[key][pointer]
 		return !masked
 	})
 
-	text, _, err := masks.Show(key, &former)
-	if err != nil || p.Planned.UnknownContent[key] {
-		return ""
+	// The applied text shows which fields were ignored. But a delete hook has no text, and that of a stopped workload
+	// ignores no replicas. For these, only the fields that the provider has begun to ignore are known to be new.
+	applied := jsonvalue.Object(masks.Applied[key])
+	stillIgnored := slices.DeleteFunc(jsonvalue.ExpandAll(want.Object.Object, want.Ignored), func(pointer string) bool {
+		value, _ := jsonvalue.ValueAt(applied, pointer)
+		return value != fields.IgnoredMask
+	})
+	for _, ignored := range [][]string{stillIgnored, want.FormerlyIgnored()} {
+		former.Ignored = ignored
+		if text, _, err := masks.Show(key, &former); err == nil {
+			digests = append(digests, object.ShortDigest(text))
+		}
 	}
-	return object.ShortDigest(text)
+	return digests
 }

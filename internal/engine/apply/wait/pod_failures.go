@@ -132,7 +132,7 @@ func (w *Waiter) failHopeless(ctx context.Context, t *Target) {
 
 	ctx, cancel := context.WithDeadline(ctx, t.Deadline)
 	defer cancel()
-	pods := newPods(ctx, w.Access, t)
+	pods := w.readPods(ctx, t)
 	why := f.whyHopeless(pods, now, w.PodFailureTimeout)
 	if why != "" {
 		t.Result = status.Result{State: status.Failed, Message: why}

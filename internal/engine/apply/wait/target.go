@@ -46,6 +46,7 @@ type Target struct {
 	// stuckPods concerns only StatefulSets.
 	stuckPods stuckPods
 	failures  podFailures
+	cause     podCause
 }
 
 // Target returns the target for an object that was just applied. live is nil if an object of somebody

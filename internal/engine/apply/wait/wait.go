@@ -18,13 +18,13 @@
 //
 //   - When is a rollout hopeless? pod_failures.go, kube/status/recoverable.go.
 //   - What does the terminal say about a wait? status_line.go.
+//   - What does the log say? log_line.go.
 package wait
 
 import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -167,7 +167,7 @@ func (w *Waiter) follow(
 
 		select {
 		case <-logTicker.C:
-			w.Sink.Emit(ctx, progress.Unready(options.Wave, statuses(pending)))
+			w.logUnready(ctx, pending, options.Wave)
 
 		case <-podTicker.C:
 			if err := w.checkPods(ctx, pending, options); err != nil {
@@ -350,15 +350,6 @@ func recreate(ctx context.Context, t *Target, pending map[object.ID]*Target, opt
 		t.Deadline = next.Deadline
 	}
 	return nil
-}
-
-// statuses returns each target with the reason why it is not ready.
-func statuses(pending map[object.ID]*Target) []string {
-	var lines []string
-	for id, t := range pending {
-		lines = append(lines, fmt.Sprintf("%s (%s)", id, strings.TrimSuffix(t.Result.Message, ".")))
-	}
-	return lines
 }
 
 // earliestDue returns when the first of the targets reaches its deadline, or the end of its grace period.

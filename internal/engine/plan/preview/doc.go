@@ -53,6 +53,7 @@
 //   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.
 //   - What does a Helm takeover change, and which CRDs does it skip? helm_takeover.go, skipped_crds.go.
 //   - Does another key mean the same object? keys.go, report/takeover.go.
+//   - Which objects need no write although their texts change? remasked.go, upgraded.go.
 //   - What is hidden? own_secrets.go. Whether a guessed secret hides only its line is in guessed_lines.go,
 //     redact/lines.go and diff/guessed_lines.go.
 //   - What does the record get? generation.go, delete_hooks.go, tests.go.

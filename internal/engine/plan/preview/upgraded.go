@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
@@ -12,10 +11,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// UnchangedSinceUpgrade returns the keys of the objects that an earlier version of the provider has
+// unchangedSinceUpgrade returns the keys of the objects that an earlier version of the provider has
 // applied from the same manifests, and that have not drifted. This version may mask other fields of
 // them. That changes the state, but begins no revision and runs no Job again.
-func (p Preview) UnchangedSinceUpgrade() map[string]bool {
+func (p Preview) unchangedSinceUpgrade() map[string]bool {
 	if p.Baseline.IsCreate() || p.Baseline.LacksRecord() {
 		return nil
 	}
@@ -30,14 +29,7 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 	recorded := p.Baseline.Record.Keys()
 	stamper := p.Stamper()
 	for _, want := range p.Desired.Rendered.Wants {
-		item := recorded[want.Key]
-		if item == nil || p.Planned.UnknownContent[want.Key] {
-			continue
-		}
-
-		drifted := item.Planned != p.Baseline.Prior.Objects[want.Key]
-		// The digest of a hook can have a suffix for its step.
-		if !drifted && strings.HasPrefix(item.Digest, stamper.Stamp(want)) {
+		if p.isAsApplied(want, recorded[want.Key], stamper) {
 			unchanged[want.Key] = true
 		}
 	}
@@ -48,7 +40,7 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 // would have computed them.
 func (p Preview) PriorManifestDigests() map[string]string {
 	digests := maps.Clone(p.Baseline.Prior.Private.ManifestDigests)
-	for key := range p.UnchangedSinceUpgrade() {
+	for key := range p.unchangedSinceUpgrade() {
 		// The digest is that of the state's text, or the placeholder for generated values. Any other is that of a
 		// failed apply, which has not reached the object.
 		if digests[key] == object.ShortDigest(p.Baseline.Prior.Objects[key]) ||

@@ -17,5 +17,5 @@
 //   - What looks like a password in any text? passwords.go, setting_value.go, random_words.go,
 //     diff/passwords.go.
 //   - Which undeclared secrets does a message or log hide? messages.go.
-//   - Which user names may show inside other words? names.go, report/printed_words.go.
+//   - Which words may show inside the names of objects? names.go, report/printed_words.go.
 package redact

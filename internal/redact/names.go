@@ -82,14 +82,47 @@ func (r *Redactor) CopyAllowingWordsOf(ids []string) *Redactor {
 
 	// The copy computes its own forms when it needs them.
 	other := &Redactor{
-		known:      maps.Clone(r.known),
-		unprepared: slices.Sorted(maps.Keys(r.known)),
-		allowed:    maps.Clone(r.allowed),
-		guessed:    maps.Clone(r.guessed),
-		dismissed:  maps.Clone(r.dismissed),
-		inputWords: maps.Clone(r.inputWords),
-		forms:      map[[minLength]byte][]form{},
+		known:       maps.Clone(r.known),
+		unprepared:  slices.Sorted(maps.Keys(r.known)),
+		allowed:     maps.Clone(r.allowed),
+		objectNames: maps.Clone(r.objectNames),
+		guessed:     maps.Clone(r.guessed),
+		dismissed:   maps.Clone(r.dismissed),
+		inputWords:  maps.Clone(r.inputWords),
+		forms:       map[[minLength]byte][]form{},
 	}
 	other.AllowWordsOf(ids)
 	return other
+}
+
+// KeepNamesWhole makes [Redactor.Clean] ignore a secret where it is a part of one of some longer names, which every plan
+// prints. Beside the PVC postgresql-backups, "(sensitive)ql-backups" would give the password away, and name no object.
+//
+// The secret stays masked everywhere else. Pass no name that may derive from a secret.
+func (r *Redactor) KeepNamesWhole(names ...string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.objectNames == nil {
+		r.objectNames = map[string]bool{}
+	}
+	for _, name := range names {
+		r.objectNames[name] = true
+	}
+}
+
+// isInsideName reports whether a text has one of the longer names of [Redactor.KeepNamesWhole] around a match.
+func (r *Redactor) isInsideName(text string, match span) bool {
+	for name := range r.objectNames {
+		if len(name) <= match.end-match.start {
+			continue
+		}
+
+		// Wherever the name is within these bounds, it covers the match.
+		from := max(0, match.end-len(name))
+		to := min(len(text), match.start+len(name))
+		if strings.Contains(text[from:to], name) {
+			return true
+		}
+	}
+	return false
 }

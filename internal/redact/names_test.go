@@ -48,3 +48,32 @@ func TestAWordThatThePlanPrintsIsNoSecret(t *testing.T) {
 		})
 	}
 }
+
+func TestAMaskCutsNoNameInAMessage(t *testing.T) {
+	t.Parallel()
+	r := New("postgres", "sunshine", "correcthorsebattery", "backups-2024-key")
+	r.AddChoices("admin")
+	r.KeepNamesWhole("postgres", "postgresql", "postgresql-backups", "shop-admin", "horse")
+
+	for text, want := range map[string]string{
+		"PersistentVolumeClaim/shop/postgresql-backups": "PersistentVolumeClaim/shop/postgresql-backups",
+		"pod data-postgresql-0 of shop-admin":           "pod data-postgresql-0 of shop-admin",
+		"postgresql: login postgres, postgresql":        "postgresql: login (sensitive), postgresql",
+		"postgresql --password postgres":                "postgresql --password (sensitive)",
+		"postgres://app:postgres@postgresql":            "(sensitive)://app:(sensitive)@postgresql",
+		"postgresqlpostgres postgresq":                  "postgresql(sensitive) (sensitive)q",
+		"shop-admin admin work-admin":                   "shop-admin (sensitive) work-(sensitive)",
+		"postgresql-backups-2024-key":                   "postgresql-(sensitive)",
+		"https://db/?key=correcthorsebattery":           "https://db/?key=(sensitive)",
+		"login xsunshinex failed":                       "login x(sensitive)x failed",
+	} {
+		if got := r.Clean(text); got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+
+	// These decide which fields a plan hides.
+	if !r.Finds("postgresql-backups") || !r.Holds("postgresql-backups") {
+		t.Error("the password is not found outside of messages")
+	}
+}

@@ -24,6 +24,8 @@ type Redactor struct {
 	unprepared []string
 	// allowed are names that are never redacted.
 	allowed map[string]bool
+	// objectNames are the names that no mask cuts in a message; see [Redactor.KeepNamesWhole].
+	objectNames map[string]bool
 	// guessed are the known texts that only [Redactor.AddGuesses] has added. dismissed are wrong guesses.
 	guessed, dismissed map[string]bool
 	// inputWords are the known texts that are only plain words among the secret inputs, such as the user name "shop".
@@ -165,13 +167,18 @@ func (r *Redactor) Allow(names ...string) {
 
 // Clean returns a text from outside in a form that is safe to print: without control characters and
 // without sensitive values, even those whose characters are spaced out. It also hides the passwords of URLs
-// and private keys.
+// and private keys. It cuts none of the names of [Redactor.KeepNamesWhole].
 func (r *Redactor) Clean(text string) string {
-	return withoutUndeclared(r.redactSpaced(r.Redact(printable(text))))
+	return withoutUndeclared(r.redactSpaced(r.redact(printable(text), r.isInsideName)))
 }
 
 // Redact returns a text without the sensitive values that are known so far.
 func (r *Redactor) Redact(text string) string {
+	return r.redact(text, func(string, span) bool { return false })
+}
+
+// redact masks the sensitive values in a text, except at the places that stay visible.
+func (r *Redactor) redact(text string, staysVisible func(string, span) bool) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.prepare()
@@ -181,7 +188,7 @@ func (r *Redactor) Redact(text string) string {
 	written := 0
 	for at := 0; at < len(text); {
 		start, end := r.match(text, at, written)
-		if end == 0 {
+		if end == 0 || staysVisible(text, span{start, end}) {
 			at++
 			continue
 		}

@@ -60,6 +60,7 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 	objectKeys := slices.Collect(maps.Keys(rec.Keys()))
 	for _, item := range rec.Inventory {
 		secrets.Allow(item.ID.Name, item.ID.Namespace)
+		secrets.KeepNamesWhole(item.ID.Name, item.ID.Namespace)
 		obj := live[item.ID]
 		if obj == nil {
 			continue

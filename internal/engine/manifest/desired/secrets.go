@@ -67,6 +67,17 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 	s.Secrets.AddChoices(slices.Collect(maps.Keys(hidden)))
 }
 
+// noteNames keeps masks out of the names of the rendered objects in messages. Call it only for a rendering without
+// errors, because a name that derives from a secret is one of them.
+func noteNames(s *session.Access, rendered *Rendered) {
+	for _, want := range slices.Concat(rendered.Wants, rendered.Awaited) {
+		s.Secrets.KeepNamesWhole(want.ID.Name, want.ID.Namespace)
+	}
+	for _, hook := range rendered.Hooks {
+		s.Secrets.KeepNamesWhole(hook.ID.Name, hook.ID.Namespace)
+	}
+}
+
 // derivedData returns the decoded values of a Secret that derive from secret inputs, whatever they look like. It leaves
 // out values with several lines, such as a configuration file, because the inputs in them are redacted on their own.
 func derivedData(want *component.Want) []string {

@@ -164,7 +164,12 @@ func TestAnOrphanKeepsItsCRDFromBeingRecreated(t *testing.T) {
 
 			s.write(recreated + instance)
 			_, err := s.apply()
-			s.wantError(err, "cannot be removed yet", k.crdID(), k.instanceID())
+			s.wantError(err, "cannot be removed yet", k.crdID(), k.instanceID(), "remove the update policy recreate")
+			s.wantOmits(full(err), "delete-policy")
+			k.wantIntact(s)
+
+			s.write(k.crd() + instance)
+			s.mustApply()
 			k.wantIntact(s)
 		})
 	}

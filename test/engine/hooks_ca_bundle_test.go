@@ -19,7 +19,8 @@ func TestAWebhookReturnsWithoutItsCABundle(t *testing.T) {
 
 	s.remove(webhook)
 	s.wantSays(s.planWarnings(),
-		"1 webhook of component NAMESPACE/c will have no caBundle", webhook, "change one of the chart's values")
+		"1 webhook of component NAMESPACE/c will have no caBundle", webhook, "or skip the webhook",
+		"change one of the chart's values")
 	s.compare("", s.createdDuring(func() { s.mustApply() }))
 
 	s.remove(webhook)

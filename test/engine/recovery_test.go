@@ -44,7 +44,8 @@ func (s *story) restoreWarning() string {
 		s.Fatalf("want one warning about data, got:\n%s", text(warnings))
 	}
 	said := text(warnings)
-	s.wantSays(said, "restore its backup first", "before you apply", "new passwords", "Released", "Restore and recover")
+	s.wantSays(said, "restore its backup first", "before you apply", "if the chart generates passwords",
+		"Released", "Restore and recover")
 	s.wantOmits(said, "-replace", "empty")
 	return said
 }

@@ -104,6 +104,7 @@ func OrphansBlockDestroyWarning(component, prefix string, removals []*record.Rem
 
 func keepAdvice(prefix string) string {
 	return "To keep the namespace or CRD with its objects, annotate it with " +
-		prefix + "/delete-policy: orphan, and apply. " +
-		"Otherwise, delete these objects first, or move their data."
+		prefix + "/delete-policy: orphan, and apply. " + giveUpAdvice
 }
+
+const giveUpAdvice = "Otherwise, delete these objects first, or move their data."

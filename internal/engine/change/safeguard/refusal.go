@@ -73,6 +73,11 @@ func (g Safeguard) refusal(findings []string) error {
 	}
 
 	advice := keepAdvice(g.access.Options.AnnotationPrefix)
+	if g.checkpoint == recreationCheck {
+		// A delete policy does not prevent a recreation.
+		advice = "To keep the namespace or CRD with its objects, remove the update policy recreate, " +
+			"or revert the change of an immutable field. " + giveUpAdvice
+	}
 	if !g.skipSafeguards {
 		advice += " To also delete objects that the component does not manage, apply skip_safeguards = true first. " +
 			skipOnce

@@ -193,11 +193,11 @@ func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal)
 // Namespace loses its content that way, too. A recreation waits for nothing, so it puts off no decision.
 // leaving are the objects that the same apply prunes or orphans.
 func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change, leaving []*record.Removal) error {
+	g.checkpoint = recreationCheck
 	if g.skipSafeguards {
 		return g.checkOrphansInRecreated(ctx, changes, leaving)
 	}
 
-	g.checkpoint = recreationCheck
 	results, err := g.survey(ctx, rootsAmong(changes, isRecreated), nil)
 	if err != nil {
 		return err

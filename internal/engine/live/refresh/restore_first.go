@@ -53,7 +53,8 @@ func RestoreFirst(warning fault.Warning) fault.Warning {
 	warning.Title += ": restore its backup first"
 	warning.Lines = append(warning.Lines,
 		" To keep your data, restore the backup with the record before you apply. "+
-			"Otherwise, the apply generates new passwords for the missing Secrets, and the restored data still needs the former ones.",
+			"Otherwise, if the chart generates passwords, the missing Secrets get new passwords, "+
+			"and the restored data still needs the former ones.",
 		" Follow "+fault.RestoreGuide+", also if kubectl get pv shows a Released volume.")
 	return warning
 }

@@ -32,7 +32,7 @@ func MissingCABundles(p preview.Preview, changes []*decide.Change) []Notice {
 	}
 
 	advice := " The chart's post-upgrade Job may be what writes the caBundle, but this apply does not run it. " +
-		"Without a caBundle, the API server may refuse every request that the webhook covers. " +
+		"Without a caBundle, the API server may refuse the requests that the webhook covers, or skip the webhook. " +
 		"To run the upgrade hooks, including any migration, " + remedy + "."
 
 	var notices []Notice

@@ -8,9 +8,25 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
-// LongTexts returns the elided texts of planned or prior objects, given as state JSON. They come from private state
+// LongTextsToStore returns the long texts that private state keeps for the objects that an apply leaves. takingOver
+// means that the takeover of a Helm release is still unfinished.
+//
+// The values of the release count as secrets only until then. So a text with such a value is left out, and not stored
+// as withheld, which it would stay after the takeover.
+func (p Preview) LongTextsToStore(objects map[string]string, takingOver bool) fields.LongTexts {
+	helmValues := p.Component.Hidden.HelmValues
+	p.Component.Hidden.HelmValues = nil
+
+	texts := p.longTexts(objects)
+	if takingOver && helmValues != nil {
+		maps.DeleteFunc(texts, func(_, text string) bool { return helmValues.Finds(text) })
+	}
+	return texts
+}
+
+// longTexts returns the elided texts of planned or prior objects, given as state JSON. They come from private state
 // and from the manifests, and those with a secret are withheld.
-func (p Preview) LongTexts(objects map[string]string) fields.LongTexts {
+func (p Preview) longTexts(objects map[string]string) fields.LongTexts {
 	return p.textSources(objects).TextsOf(objects)
 }
 
@@ -37,15 +53,15 @@ func (p Preview) textSources(objects map[string]string) fields.TextSources {
 func (p Preview) changedLongTexts() fields.LongTexts {
 	texts := fields.LongTexts{}
 	if prior := p.Baseline.Prior; prior != nil {
-		maps.Copy(texts, p.LongTexts(p.differingObjects(prior.Objects, p.Planned.Objects)))
+		maps.Copy(texts, p.longTexts(p.differingObjects(prior.Objects, p.Planned.Objects)))
 		changing := p.differingObjects(p.Planned.Objects, prior.Objects)
 		mayBeEdited := p.editedObjects()
-		maps.Copy(texts, p.LongTexts(changing))
+		maps.Copy(texts, p.longTexts(changing))
 
 		// Where an edited object gets a variable such as ${PASSWORD} back, the line that it replaces can have the
 		// password. An empty text is withheld, so the plan shows no lines.
 		maps.DeleteFunc(changing, func(key, _ string) bool { return !mayBeEdited(key) })
-		for marker, text := range p.LongTexts(changing) {
+		for marker, text := range p.longTexts(changing) {
 			if p.Component.Hidden.FindsVariable(text) {
 				texts[marker] = ""
 			}

@@ -144,7 +144,7 @@ func TestAccRecipesForTheDaysAfter(t *testing.T) {
 	const secret = "Secret/NAMESPACE/db"
 	password := s.field(secret, "data", "password")
 	said := s.destroy()
-	s.expectSays(said, "PersistentVolumeClaim/NAMESPACE/data-db-*", "The volumes outlive "+secret+".")
+	s.expectSays(said, "PersistentVolumeClaim/NAMESPACE/data-db-*", "The volumes outlive "+secret+". If its password was generated")
 	s.expectExists(databaseClaim)
 	s.apply()
 	if s.field(secret, "data", "password") == password {

@@ -51,7 +51,7 @@ func lostPasswords(prefix string, removals []*record.Removal, prior *record.Prio
 	slices.Sort(secrets)
 	return []string{
 		" The volumes outlive " + strings.Join(secrets, ", ") +
-			". A generated password is lost with its Secret, but a database still expects it.",
+			". If its password was generated, that is lost with the Secret, but a database still expects it.",
 		" To keep it, first annotate the Secret with " + prefix +
 			"/delete-policy=orphan. To start empty, delete the PVCs after the destroy.",
 	}

@@ -28,7 +28,7 @@ func (c Change) restartOf(s states) (line fieldLine, restarts bool) {
 	if len(others) == 0 && len(changes) > 0 {
 		causes = []string{versionLabels}
 	}
-	return fieldLine{objects: []string{c.shortName(s.key) + ", " + pods}, fields: causes}, true
+	return fieldLine{objects: []string{c.shortName(s.key) + ", " + pods}, fields: causes, topics: s.fieldTopics(others)}, true
 }
 
 func isVersionLabelChange(change diff.Change) bool { return IsVersionLabel(change.Path.String()) }

@@ -22,12 +22,26 @@ func titledList(title string, all []string) []string {
 
 // joinFitting joins as many items as fit into a length, but at least one, and counts the rest.
 func joinFitting(all []string, room int) string {
-	line := all[0]
+	return joinFirst(all, countFitting(all, room))
+}
+
+// countFitting returns how many items [joinFitting] names.
+func countFitting(all []string, room int) int {
+	length := len(all[0])
 	for i, item := range all[1:] {
-		if len(line)+len(item) > room {
-			return fmt.Sprintf("%s and %d more", line, len(all)-1-i)
+		if length+len(item) > room {
+			return i + 1
 		}
-		line += ", " + item
+		length += len(", " + item)
+	}
+	return len(all)
+}
+
+// joinFirst joins the first n items, and counts the rest.
+func joinFirst(all []string, n int) string {
+	line := strings.Join(all[:n], ", ")
+	if n < len(all) {
+		line += fmt.Sprintf(" and %d more", len(all)-n)
 	}
 	return line
 }

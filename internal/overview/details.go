@@ -34,7 +34,7 @@ var (
 // how schemas change. These are the lines that the provider writes and the report reads. Values are
 // always indented or follow a key, so they cannot be taken for such a line.
 func (c *Change) ReadDetails(details string) {
-	details = wrappedLine.ReplaceAllString(details, "")
+	details = wrappedLine.ReplaceAllString(WithRepeats(details), "")
 	c.readSchemas(details)
 
 	for line := range strings.SplitSeq(details, "\n") {

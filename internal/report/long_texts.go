@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -71,10 +72,10 @@ func hasSecretUnknownToProvider(state json.RawMessage, marks any) bool {
 var continuedLine = regexp.MustCompile(`\n {8,}…`)
 
 // detailsOf returns the lines that the attribute "details" has about a field of an object. They are indented below the
-// field's path, which is indented below the object's ID.
+// field's path, which is indented below the object's ID. They can also be those of another field, to which it refers.
 func detailsOf(details, id, path string) []diff.Line {
 	var lines []diff.Line
-	all := textLines(continuedLine.ReplaceAllString(details, ""))
+	all := textLines(continuedLine.ReplaceAllString(overview.WithRepeats(details), ""))
 	for _, line := range indentedBelow(indentedBelow(all, id), path+":") {
 		sign, text, _ := strings.Cut(line, " ")
 		if sign != "+" && sign != "-" {

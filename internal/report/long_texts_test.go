@@ -36,3 +36,24 @@ A/a
 		t.Errorf("an object gets the lines of the next one: %v", lines)
 	}
 }
+
+func TestEachObjectHasTheLinesOfARepeatedDiff(t *testing.T) {
+	const details = "A/a\n  .x:\n      a\n      b\n    - c\n    + d\n      e\nA/b\n  .y: as shown for A/a at .x\n"
+	at := func(entry, digest string) map[string]any {
+		elided := `"(9.0 KiB, sha256:` + digest + `)"`
+		return map[string]any{
+			"objects": texts{"A/a": `{"x":` + elided + "}", "A/b": `{"y":` + elided + "}"},
+			"changes": texts{"A/a": entry, "A/b": entry},
+			"details": details,
+		}
+	}
+	r := planOf(t, []string{"update"}, map[string]any{
+		"before": at("created (1)", "0123456789abcdef"),
+		"after":  at("updated (2)", "fedcba9876543210"),
+	})
+
+	const want = "update A/a\n.x  a  b -c +d  e\nupdate A/b\n.y  a  b -c +d  e"
+	if diff := cmp.Diff(want, described(r.Components[0])); diff != "" {
+		t.Error(diff)
+	}
+}

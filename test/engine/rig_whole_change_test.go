@@ -16,13 +16,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // applyAsDetailed applies a plan, and compares the live objects before and after. Its details must have each changed
 // field that the API server attributes to the provider.
 func (s *story) applyAsDetailed(planned *plan.Plan) {
 	details, _ := planned.Preview.Details(false)
-	details = regexp.MustCompile(`\n {4,}…(.)`).ReplaceAllString(details, "$1")
+	details = regexp.MustCompile(`\n {4,}…(.)`).ReplaceAllString(overview.WithRepeats(details), "$1")
 	before := map[string]*unstructured.Unstructured{}
 	for _, change := range planned.Checked.Changes {
 		if s.prior.Objects[change.Key] != "" {

@@ -110,6 +110,8 @@ func (d *details) readPart(id ID, p passage) {
 	case permissionsLine.MatchString(p.title):
 		d.permissions = append(d.permissions, id)
 	case remarkLine.MatchString(p.title):
+	case referenceLine.MatchString(p.title) && !isField:
+		d.readReference(id, p.title)
 	case isField:
 		f.id = id
 		d.fields = append(d.fields, f)

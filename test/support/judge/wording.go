@@ -56,7 +56,9 @@ var (
 	verbOfField = regexp.MustCompile(`^(\..*): (added|changed|removed|a sensitive value changes|only white space .*|no field is added, .*)$`)
 	// summaryOfField stands for the lines of a schema, or of a long text.
 	summaryOfField = regexp.MustCompile(`^(removed|stricter|new default|added): |^only white space differs$`)
-	manifestLine   = regexp.MustCompile(`^kind: `)
+	// referenceLine has the path of a field, and the object whose lines it shares. Their path follows if it differs.
+	referenceLine = regexp.MustCompile(`^(\..*): as shown for (.*?)(?: at (\..*))?$`)
+	manifestLine  = regexp.MustCompile(`^kind: `)
 	// omittedSpecs counts the new objects for whose specs an update has no room.
 	omittedSpecs = regexp.MustCompile(`^Not shown: \d+ specs? of `)
 	// remarkLine is not about a field.
@@ -107,6 +109,11 @@ var (
 	estimate       = regexp.MustCompile(`This is an estimate`)
 	rendersAtApply = regexp.MustCompile(`With render_at_apply`)
 )
+
+// The lines of an overview about privileges.
+var privilegesSection = regexp.MustCompile(`^Privileges:`)
+
+const capabilityPrefix = "capability "
 
 // countedOutcomes has the meaning of the counts in the first line of an overview.
 var countedOutcomes = map[string]outcome{

@@ -36,5 +36,5 @@ func BriefDetails(c overview.Change) string {
 	for _, hook := range c.Hooks {
 		lines = append(lines, hook.String())
 	}
-	return Text(lines)
+	return Text(overview.WithoutRepeats(lines))
 }

@@ -39,6 +39,8 @@ type Change struct {
 	SavedOverview string
 	// Hooks are the hooks that run, in their order.
 	Hooks []Hook
+	// DeleteHooks are the changes of the hooks that only a destroy runs.
+	DeleteHooks DeleteHooks
 	// Schemas says how the schemas of CRDs change, by key and API version. The objects only have their digests.
 	Schemas map[string]map[string]Schema
 	// LongTexts are the texts that may be printed instead of their digests, by digest.

@@ -64,6 +64,7 @@ func (c Change) Concerns(generated Generated) []Concern {
 		concerns = append(concerns, Concern{RiskUnserved, text})
 	}
 	add(RiskRights, "new rights: ", c.newRights(all.permissions))
+	add(RiskRights, "new privileges: ", all.privileges)
 	add(RiskExposure, "exposes ", all.exposures.opened)
 	add(RiskOldImage, "pods keep the old image: ", c.shortNames(all.images.withOldPods))
 

@@ -17,12 +17,14 @@
 //
 // Begin with change.go, which is the input, and overview.go, which assembles the lines.
 //
-//   - How are "changes" and "details" spelled and read back? entry.go, details.go.
+//   - How are "changes" and "details" spelled and read back? entry.go, details.go, repeats.go.
 //   - Which objects leave, and in which order do the others change? deletions.go, order.go.
 //   - Which fields change? changed_objects.go, changed_fields.go, field_line.go, labels.go.
 //   - Which images change? images.go, image_lines.go, mentioned_images.go.
 //   - Which workloads have downtime? downtime.go, plan/preview/unmasked.go, diff/pod_identity.go.
 //   - How are permissions compared? permissions.go, rules.go.
+//   - Which access to their nodes do pods gain? privileges.go.
+//   - Which hooks of a destroy change? delete_hooks.go.
 //   - What becomes reachable, and what happens to storage and CRDs? exposure.go, volumes.go, schemas.go,
 //     types.go.
 //   - What most needs a look? concerns.go. The report sorts by it in report/components.go, and quotes it in

@@ -23,5 +23,5 @@
 // The report quotes the overview only if it has nothing to hide. Only the plan's JSON says which values
 // Terraform treats as sensitive, so the report can also build the overview itself (overview.go). From
 // "details", it reads what stays, the hooks, the changes of schemas and long texts, and which fields repeat a
-// secret. It always quotes the order and the downtime.
+// secret. It always quotes the order, the downtime and the delete hooks.
 package report

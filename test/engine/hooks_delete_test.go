@@ -109,7 +109,8 @@ func TestDeleteHooksAreKept(t *testing.T) {
 		s := r.chartStory("c", settings)
 		s.mustApply()
 		before := r.versions("ConfigMap/settings")
-		for _, template := range []string{
+		lines := []string{"1 new", "changed Job before", "removed Job before"}
+		for i, template := range []string{
 			settings + hookJob("before", "pre-delete", ""), settings + hookJob("before", "pre-delete", `, helm.sh/hook-weight: "3"`), settings,
 		} {
 			s.template(template)
@@ -117,6 +118,8 @@ func TestDeleteHooksAreKept(t *testing.T) {
 			if plan.NothingToDo || plan.Preview.Planned.Summary != "1 to keep for the deletion" {
 				t.Errorf("the plan says %q", plan.Preview.Planned.Summary)
 			}
+			overview, _ := plan.Preview.Overview()
+			s.wantSays(overview, "Delete hooks: "+lines[i])
 			s.mustApply()
 		}
 		if diff := cmp.Diff(before, r.versions("ConfigMap/settings")); diff != "" {

@@ -8,6 +8,7 @@
 //   - Each unmasked field of "details" had its old value and has its new one, or a warning says otherwise.
 //   - Each field outside metadata and status that the provider has changed is in "details" or in a warning.
 //   - The counts, images and values of the overview are true, and it lacks no new image of a workload.
+//   - The pods have gained the privileges that the overview names, and it omits none whose value the plan may print.
 //   - Each certain downtime fits the live workload, and no restart of a known number of pods omits its downtime.
 //
 // It knows only what Terraform has printed, the audit log, and what the API server says about live objects. It

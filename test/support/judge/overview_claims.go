@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// checkOverview checks the height of a component's overview, and its images, restarts, downtime and values.
+// checkOverview checks the height of a component's overview, and its images, restarts, privileges, downtime and values.
 func (t *trial) checkOverview(c *component) {
 	const maxLines = 25
 	if c.overview != nil && c.overview.height > maxLines {
@@ -34,6 +34,8 @@ func (t *trial) checkOverview(c *component) {
 		}
 	}
 	t.checkImagesAreNamed(c)
+	t.checkPrivilegesAreGained(c)
+	t.checkPrivilegesAreNamed(c)
 	t.checkDowntimeHappens(c)
 	t.checkDowntimeIsNamed(c)
 }

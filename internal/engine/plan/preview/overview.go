@@ -21,6 +21,7 @@ func (p Preview) Overview() (text string, known bool) {
 	sure := !p.UnknownSettings && !p.dependsOnVariables(c)
 	if sure {
 		c.Counts = p.Planned.countsWith(p.Planned.CreateOrAdopt).String()
+		c.DeleteHooks = p.Planned.changedDeleteHooks(p.Baseline)
 	}
 
 	// These entries say "created", but the apply may adopt the objects.

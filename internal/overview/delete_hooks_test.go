@@ -1,0 +1,26 @@
+package overview
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestTheOverviewNamesChangedDeleteHooks(t *testing.T) {
+	const cleanup, backup, random = "Job.batch/shop/cleanup", "Job.batch/shop/backup", "Job.batch/shop/x7k2"
+	c := Change{Namespace: "shop", Before: texts{}, DeleteHooks: DeleteHooks{
+		Added:   []string{random, random},
+		Changed: []string{cleanup, backup, cleanup},
+		Removed: []string{"Secret/shop/access"},
+	}}
+	want := []string{Title, "Delete hooks: changed Job backup, cleanup; removed Secret access; 1 new"}
+	if diff := cmp.Diff(want, Of(c, nil)); diff != "" {
+		t.Error(diff)
+	}
+
+	saved := Change{Before: texts{}, SavedOverview: strings.Join(want, "\n") + "\n"}
+	if diff := cmp.Diff(want, Of(saved, nil)); diff != "" {
+		t.Errorf("from a saved plan: %s", diff)
+	}
+}

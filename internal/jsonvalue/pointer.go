@@ -110,6 +110,14 @@ func Expand(value any, pattern string) []string {
 	return found
 }
 
+// Covers reports whether a pattern matches a JSON pointer, or a value that contains it; see [Expand].
+func Covers(pattern, pointer string) bool {
+	wanted := strings.Split(pattern, "/")
+	tokens := strings.Split(pointer, "/")
+	matches := func(want, token string) bool { return want == anyToken || want == token }
+	return len(wanted) <= len(tokens) && slices.EqualFunc(wanted, tokens[:len(wanted)], matches)
+}
+
 // children calls visit for each direct child of a value, with the token that leads to it.
 func children(value any, visit func(token string, child any)) {
 	switch v := value.(type) {

@@ -29,13 +29,17 @@ type Change struct {
 	// Deleted and Staying are the sorted keys of the objects that leave the component. The apply deletes the first, and
 	// orphans the second: they stay in the cluster.
 	Deleted, Staying []string
+	// LostData are the sorted keys of the objects, such as PVCs, whose data the apply destroys.
+	LostData []string
+	// RemovedEdits are the fields that people have added to live objects, and that the apply removes.
+	RemovedEdits map[string][]RemovedEdit
 	// WithoutPods holds the keys of the workloads that are purged or stopped, although their replicas do not say so.
 	WithoutPods map[string]bool
 	// Unmasked holds the workloads whose replicas or strategies are masked, with the real values. Only
 	// [Change.Downtime] may read them.
 	Unmasked map[string]Workload
 	// SavedOverview is the attribute "what_changes" of a saved plan. Only component-report sets it. Its lines about downtime
-	// are quoted, because a saved plan lacks WithoutPods, Unmasked and the objects with generated values.
+	// and data are quoted, because a saved plan lacks LostData, WithoutPods, Unmasked and the objects with generated values.
 	SavedOverview string
 	// Hooks are the hooks that run, in their order.
 	Hooks []Hook
@@ -60,10 +64,10 @@ type Version struct{ Source, App string }
 // Hook is one object of a Helm hook.
 type Hook struct{ Event, Key string }
 
-// Keys returns the sorted keys of the objects that are new, differ, are unknown, or leave the component.
+// Keys returns the sorted keys of the objects that are new, differ, are unknown, lose edits, or leave the component.
 func (c Change) Keys() []string {
 	keys := slices.DeleteFunc(slices.Collect(maps.Keys(c.After)), func(key string) bool {
-		return c.Before[key] == c.After[key] && !c.Unknown[key]
+		return c.Before[key] == c.After[key] && !c.Unknown[key] && len(c.RemovedEdits[key]) == 0
 	})
 
 	keys = slices.Concat(keys, c.Deleted, c.Staying)

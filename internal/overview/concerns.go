@@ -2,7 +2,10 @@ package overview
 
 import (
 	"cmp"
+	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
@@ -55,6 +58,10 @@ func (c Change) Concerns(generated Generated) []Concern {
 
 	data := slices.DeleteFunc(slices.Clone(c.Deleted), func(key string) bool { return !holdsData(key) })
 	add(RiskData, "deletes the data of ", c.shortNames(data))
+	if len(data) == 0 {
+		// An update can destroy data, too, as when a StatefulSet loses replicas.
+		concerns = append(concerns, concernsIn(c.lostDataLines(), lostDataLine, RiskData, "deletes the data of ")...)
+	}
 	withoutData := slices.DeleteFunc(slices.Concat(c.deletedByClass()...), holdsData)
 	add(RiskDeletion, "deletes ", c.shortNames(withoutData))
 	add(RiskDeletion, "recreates ", c.shortNames(c.keysWithVerb(Recreated)))
@@ -86,10 +93,27 @@ func (c Change) Concerns(generated Generated) []Concern {
 	}
 
 	// These come after the check for no concerns. So a database with downtime still gets its new image named.
-	concerns = append(concerns, c.downtimeConcerns()...)
+	concerns = slices.Concat(concerns, c.downtimeConcerns(), c.editConcerns())
 	add(RiskRecreation, "may recreate ", c.shortNames(c.riskyToRecreate()))
 
 	slices.SortStableFunc(concerns, func(a, b Concern) int { return cmp.Compare(a.Risk, b.Risk) })
+	return concerns
+}
+
+// concernsIn returns a concern for each line that lists objects. It names the first one, and counts the others. form
+// matches the listed objects, and the count of the rest. It parses the lines, because component-report may only have
+// them as text.
+func concernsIn(lines []string, form *regexp.Regexp, risk Risk, prefix string) (concerns []Concern) {
+	for _, match := range form.FindAllStringSubmatch(strings.Join(lines, "\n"), -1) {
+		names := strings.Split(match[1], ", ")
+		counted, _ := strconv.Atoi(match[2]) // It is 0 without a number.
+
+		text := prefix + names[0]
+		if others := len(names) - 1 + counted; others > 0 {
+			text += fmt.Sprintf(" and %d more", others)
+		}
+		concerns = append(concerns, Concern{risk, text})
+	}
 	return concerns
 }
 

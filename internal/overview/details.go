@@ -30,12 +30,13 @@ var (
 // ReadDetails completes a change with what only the attribute "details" says. It moves the objects that stay
 // out of Deleted.
 //
-// A saved plan has all objects, but only the attribute "details" says which ones stay, which hooks run and
-// how schemas change. These are the lines that the provider writes and the report reads. Values are
+// A saved plan has all objects, but only the attribute "details" says which ones stay, which hooks run, which edits
+// are removed and how schemas change. These are the lines that the provider writes and the report reads. Values are
 // always indented or follow a key, so they cannot be taken for such a line.
 func (c *Change) ReadDetails(details string) {
 	details = wrappedLine.ReplaceAllString(WithRepeats(details), "")
 	c.readSchemas(details)
+	c.readRemovedEdits(details)
 
 	for line := range strings.SplitSeq(details, "\n") {
 		key, stays := strings.CutSuffix(line, stayingSuffix)

@@ -19,6 +19,7 @@
 //
 //   - How are "changes" and "details" spelled and read back? entry.go, details.go, repeats.go.
 //   - Which objects leave, and in which order do the others change? deletions.go, order.go.
+//   - Which data and which manual edits are lost? lost_data.go, removed_edits.go.
 //   - Which fields change? changed_objects.go, changed_fields.go, field_line.go, labels.go.
 //   - Which images change? images.go, image_lines.go, mentioned_images.go.
 //   - Which workloads have downtime? downtime.go, plan/preview/unmasked.go, diff/pod_identity.go.

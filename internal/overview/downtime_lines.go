@@ -1,11 +1,6 @@
 package overview
 
-import (
-	"fmt"
-	"regexp"
-	"strconv"
-	"strings"
-)
+import "regexp"
 
 // Policies look for the title, so it cannot change.
 const (
@@ -34,18 +29,7 @@ func (c Change) downtimeLines() (lines []string) {
 	return lines
 }
 
-// downtimeConcerns returns a concern for each line about downtime. It names the first workload, and counts the others.
-// It parses the lines, because component-report may only have them as text.
-func (c Change) downtimeConcerns() (concerns []Concern) {
-	for _, match := range downtimeLine.FindAllStringSubmatch(strings.Join(c.downtimeLines(), "\n"), -1) {
-		names := strings.Split(match[1], ", ")
-		counted, _ := strconv.Atoi(match[2]) // It is 0 without a number.
-
-		text := "downtime: " + names[0]
-		if others := len(names) - 1 + counted; others > 0 {
-			text += fmt.Sprintf(" and %d more", others)
-		}
-		concerns = append(concerns, Concern{RiskDowntime, text})
-	}
-	return concerns
+// downtimeConcerns returns a concern for each line about downtime.
+func (c Change) downtimeConcerns() []Concern {
+	return concernsIn(c.downtimeLines(), downtimeLine, RiskDowntime, "downtime: ")
 }

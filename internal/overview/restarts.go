@@ -28,6 +28,7 @@ func (c Change) restartOf(s states) (line fieldLine, restarts bool) {
 	if len(others) == 0 && len(changes) > 0 {
 		causes = []string{versionLabels}
 	}
+	causes = append(causes, c.editNames(s.key, ".spec.template.")...)
 	return fieldLine{objects: []string{c.shortName(s.key) + ", " + pods}, fields: causes, topics: s.fieldTopics(others)}, true
 }
 

@@ -14,7 +14,7 @@ import (
 func policyValues(attribute string) []string {
 	return map[string][]string{
 		"adoption_policy":           component.AdoptionPolicies,
-		"reconcile_policy":          {string(component.ReconcileOnce)},
+		"reconcile_policy":          {string(component.ReconcileOnce), string(component.ReconcileExact)},
 		"update_policy":             component.UpdatePolicies,
 		"delete_policy":             component.DeletePolicies,
 		"missing_namespaces_policy": component.MissingNamespacesPolicies,

@@ -75,7 +75,7 @@ func TestTheEngineGetsOneSpellingOfAPolicy(t *testing.T) {
 
 // Otherwise, a refresh would render such a component for a fingerprint that no plan uses.
 func TestTheEngineKnowsWhatIsInstalledOnce(t *testing.T) {
-	for written, want := range map[any]component.ReconcilePolicy{nil: "", "once": component.ReconcileOnce} {
+	for written, want := range map[any]component.ReconcilePolicy{nil: "", "once": component.ReconcileOnce, "exact": component.ReconcileExact} {
 		var diags diag.Diagnostics
 		c, _ := modelWith(t, "reconcile_policy", written).component(t.Context(), types.DynamicNull(), &diags)
 		if diags.HasError() || c.Reconcile != want {

@@ -81,7 +81,7 @@ func (r *comparison) describeObject(id string) Object {
 		o.Restarts = restartedPods(entry)
 	}
 
-	o.Fields = r.changedFields(id)
+	o.Fields = append(r.changedFields(id), removedEditFields(r.change.RemovedEdits[id])...)
 	if o.IsAdopted() {
 		// A saved plan lacks the live object, so the fields are the manifest, and no additions.
 		removeSigns(o.Fields)

@@ -101,8 +101,8 @@ func (r resourceChange) overviewChange(before, after attributes, privacy diff.Pr
 	r.hideOwnSecrets(&c, after.Details)
 	r.hideReplacedVariables(&c, before)
 
-	// Only the texts of the provider tell which objects stay, which hooks run, and what has downtime. They are not
-	// quoted if Terraform marks them as sensitive.
+	// Only the texts of the provider tell which objects stay, which hooks run, and what loses pods, edits or data.
+	// They are not quoted if Terraform marks them as sensitive.
 	if r.isSensitive("details") {
 		after.Details = ""
 	}

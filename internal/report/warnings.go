@@ -49,7 +49,7 @@ var (
 )
 
 // withWarnedRestarts corrects the restarts of objects by what only a dry run knows. For example, pods restart if the
-// apply removes a variable that was set by hand.
+// apply removes a variable that was set by hand after the last refresh.
 func withWarnedRestarts(objects []Object, warnings []Message) []Object {
 	objects = slices.Clone(objects)
 	for _, m := range warnings {

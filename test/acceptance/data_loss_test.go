@@ -55,7 +55,7 @@ func TestAccSavedPlanDeletesNoLaterClaim(t *testing.T) {
 	s.expectExists("PersistentVolumeClaim/NAMESPACE/data-db-3")
 }
 
-// No object of the component is deleted, so the report learns of the loss only from the title of a warning.
+// No object of the component is deleted, so the report learns of the loss from the overview.
 func TestAccReportShowsTheClaimOfALostReplica(t *testing.T) {
 	s := newStory(t, "lost-replica")
 	s.files(scalingSet)
@@ -70,7 +70,7 @@ func TestAccReportShowsTheClaimOfALostReplica(t *testing.T) {
 	s.expectOmits(growing, "data")
 
 	s.replace("manifests/app.yaml", "replicas: 3", "replicas: 1")
-	s.expectSays(row(), "loses data")
+	s.expectSays(row(), "deletes the data of PersistentVolumeClaim data-db-1")
 	s.apply()
 	s.eventually("the claim is gone", func() bool { return !s.exists("PersistentVolumeClaim/NAMESPACE/data-db-1") })
 }

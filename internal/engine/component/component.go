@@ -126,7 +126,7 @@ type Handling struct {
 	// Zero means ReadyTimeout.
 	PodFailureTimeout time.Duration
 	// Reconcile is [ReconcileOnce] for a component that is left to others after its installation
-	// (rules-runs.md, "Components that are installed once"). Otherwise it is empty.
+	// (rules-runs.md, "Components that are installed once"). It can also be [ReconcileExact], or empty.
 	Reconcile ReconcilePolicy
 	// Wait defaults to WaitReady, OnNotReady to NotReadyIsError.
 	Wait       WaitPolicy

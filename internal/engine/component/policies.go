@@ -74,6 +74,8 @@ const (
 	ReconcileOnObjectChange            ReconcilePolicy = "OnObjectChange"
 	ReconcileOnObjectOrComponentChange ReconcilePolicy = "OnObjectOrComponentChange"
 	ReconcileOnce                      ReconcilePolicy = "Once"
+	// ReconcileExact counts the fields that people have added as drift. Only a whole component can have it.
+	ReconcileExact ReconcilePolicy = "Exact"
 	// ReconcileIfAbsent creates an object that does not exist. It leaves an existing object to
 	// others, and never changes the object afterwards.
 	ReconcileIfAbsent ReconcilePolicy = "IfAbsent"

@@ -55,7 +55,7 @@ func TestObstaclesToARestart(t *testing.T) {
 	}{
 		"paused":            {"", content{"paused": true}},
 		"OnDelete":          {"", content{"updateStrategy": content{"type": "OnDelete"}}},
-		"its manifest sets": {`{"` + restartedAt + `":"then"}`, nil},
+		"its manifest sets": {`{"` + object.RestartedAtAnnotation + `":"then"}`, nil},
 		"":                  {"{}", content{"paused": false}},
 	} {
 		got := whyNotRestartable(record.Item{Planned: c.planned}, &unstructured.Unstructured{Object: content{"spec": c.spec}})

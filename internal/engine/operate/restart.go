@@ -19,9 +19,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// restartedAt is the annotation of kubectl rollout restart. Applies leave it alone.
-const restartedAt = "kubectl.kubernetes.io/restartedAt"
-
 // Restart replaces the pods of the workloads whose keys match one of the patterns, or of all workloads.
 // Then it waits like [Operator.Await].
 func (o Operator) Restart(ctx context.Context, patterns []string) ([]fault.Warning, error) {
@@ -120,7 +117,7 @@ func (o Operator) restart(
 		return o.Access.ConnectionError(err)
 	}
 
-	annotations := map[string]any{restartedAt: now}
+	annotations := map[string]any{object.RestartedAtAnnotation: now}
 	template := map[string]any{"metadata": map[string]any{"annotations": annotations}}
 	patch := map[string]any{
 		// With the UID, the request fails if the workload has been recreated since it was read.
@@ -153,8 +150,8 @@ func whyNotRestartable(item record.Item, live *unstructured.Unstructured) string
 		return "it is paused"
 	case strategy.OnDelete:
 		return "its update strategy is OnDelete, so you have to delete its pods yourself"
-	case strings.Contains(item.Planned, `"`+restartedAt+`":`):
-		return "its manifest sets the annotation " + restartedAt + ", so change it there"
+	case strings.Contains(item.Planned, `"`+object.RestartedAtAnnotation+`":`):
+		return "its manifest sets the annotation " + object.RestartedAtAnnotation + ", so change it there"
 	}
 	return ""
 }

@@ -42,7 +42,7 @@ steps:
         kind: ConfigMap
         metadata: {name: another}
   expect:
-    components: {c: {plan: 1 to create}}
+    components: {c: {plan: "1 to create, 1 to run again"}}
     objects:
       ConfigMap/old: {owner: c, uid: same, data: {k: v}}
       ConfigMap/young: {owner: c, uid: same, data: {k: v, added: "1"}}

@@ -46,6 +46,8 @@ type Situation struct {
 	Recorded *record.Item
 	// Drifted says that the live object differs from what was last applied.
 	Drifted bool
+	// HasEdits says that a write would remove fields that people have added.
+	HasEdits bool
 	// Respelled says that a variable has changed in a way that the digest misses; see [Change.Respelled].
 	Respelled bool
 	// Failed says that the live object has failed, and that the component is not stopped. FailedJob says that it is
@@ -204,10 +206,16 @@ func needsWrite(s Situation) bool {
 // updatesByRecreating reports whether an update deletes and creates the object. A Job then runs again.
 func updatesByRecreating(s Situation) bool { return s.Policies.Update == component.UpdateRecreate }
 
-// reapplyIntervalPassed reports whether the object was applied longer ago than its reapply interval. The
-// plan does not show such a write, so the interval never applies to an object that would be recreated.
+// reapplyIntervalPassed reports whether the clock calls for a write. The plan does not show such a write, so it must
+// remove no edits. If the refresh has found an object with edits to be due, the plan lists it, and it counts as drifted.
 func reapplyIntervalPassed(s Situation) bool {
-	interval := s.Policies.ReapplyInterval
 	wasApplied := s.Recorded != nil && !s.Recorded.LastApplied.IsZero()
-	return interval > 0 && !updatesByRecreating(s) && wasApplied && s.Now.Sub(s.Recorded.LastApplied) > interval
+	return wasApplied && !s.HasEdits && IsDueForReapply(s.Policies, s.Now.Sub(s.Recorded.LastApplied))
+}
+
+// IsDueForReapply reports whether an object was applied longer ago than its reapply interval. The interval never
+// applies to an object that would be recreated.
+func IsDueForReapply(policies component.Policies, sinceApply time.Duration) bool {
+	interval := policies.ReapplyInterval
+	return interval > 0 && policies.Update != component.UpdateRecreate && sinceApply > interval
 }

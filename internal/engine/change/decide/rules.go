@@ -3,10 +3,10 @@ package decide
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // RulesAfter predicts the rules of an object after its update. These are the fields that decide about the loss of
@@ -58,10 +58,9 @@ func RulesRestored(live loss.Snapshot) loss.Rules {
 // Ignores reports whether ignore_fields leaves a field of an object to others. A pattern can name the field or
 // anything around it, as /spec does for /spec/replicas.
 func Ignores(want *component.Want, field loss.Field) bool {
-	names := strings.Split(string(field), "/")
-	matches := func(token, name string) bool { return token == name || token == "*" }
-	return slices.ContainsFunc(want.Ignored, func(pattern string) bool {
-		tokens := strings.Split(pattern, "/")
-		return len(tokens) <= len(names) && slices.EqualFunc(tokens, names[:len(tokens)], matches)
-	})
+	return ignoresPointer(want, string(field))
+}
+
+func ignoresPointer(want *component.Want, pointer string) bool {
+	return slices.ContainsFunc(want.Ignored, func(pattern string) bool { return jsonvalue.Covers(pattern, pointer) })
 }

@@ -10,7 +10,7 @@ import (
 
 // BriefDetails is [Details] without the changed fields, for a plan of many components. It keeps the lines that
 // the program component-report finds nowhere else in a saved plan. These say which removed objects stay in the cluster,
-// how CRD schemas and long texts change, and which hooks run.
+// how CRD schemas and long texts change, which manual edits are removed, and which hooks run.
 func BriefDetails(c overview.Change) string {
 	var lines []string
 	for _, key := range c.Keys() {
@@ -29,7 +29,11 @@ func BriefDetails(c overview.Change) string {
 				isLongText := len(change.Elisions()) > 0
 				return !isLongText || privacy.NoValues
 			})
-			lines = append(lines, objectLines(key, changeLines(c, key, elided, false))...)
+			body := append(changeLines(c, key, elided, false), editLines(c, key)...)
+			lines = append(lines, objectLines(key, body)...)
+		default:
+			// An object whose content is known only at apply can still lose edits.
+			lines = append(lines, objectLines(key, editLines(c, key))...)
 		}
 	}
 

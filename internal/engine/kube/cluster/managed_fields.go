@@ -223,7 +223,7 @@ func mustStay(path fieldpath.Path) bool {
 	}
 
 	last := path[len(path)-1]
-	return isField(last, "caBundle") || isField(last, "kubectl.kubernetes.io/restartedAt")
+	return isField(last, "caBundle") || isField(last, object.RestartedAtAnnotation)
 }
 
 // IsMetadataOrStatus reports whether a field belongs to the metadata or the status, which the API server

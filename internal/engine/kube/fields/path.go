@@ -2,11 +2,13 @@ package fields
 
 import (
 	"slices"
+	"strconv"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // At returns the value at a path, and whether there is one.
@@ -29,6 +31,29 @@ func At(content any, path fieldpath.Path) (any, bool) {
 		}
 	}
 	return content, true
+}
+
+// IsSet reports whether there is a value at a path. A null asks for nothing, and so does not count.
+func IsSet(content any, path fieldpath.Path) bool {
+	found, _ := At(content, path)
+	return found != nil
+}
+
+// PointerTo returns the JSON pointer to the value at a path, and whether there is one.
+func PointerTo(content any, path fieldpath.Path) (pointer string, exists bool) {
+	for i, element := range path {
+		if element.FieldName != nil {
+			pointer += "/" + jsonvalue.Escape(*element.FieldName)
+		} else {
+			pointer += "/" + strconv.Itoa(indexOf(jsonvalue.Items(content), element))
+		}
+
+		content, exists = At(content, path[i:i+1])
+		if !exists {
+			return "", false
+		}
+	}
+	return pointer, true
 }
 
 // itemAt returns the item of a list that a path element selects, and whether there is one.

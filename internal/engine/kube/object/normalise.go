@@ -20,6 +20,9 @@ var serverFields = []string{"creationTimestamp", "managedFields", "uid", "resour
 // values of Secrets in clear text.
 const LastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration"
 
+// RestartedAtAnnotation is what kubectl rollout restart puts into a pod template. Server-side applies leave it alone.
+const RestartedAtAnnotation = "kubectl.kubernetes.io/restartedAt"
+
 // Normalise brings a manifest into the form in which it is compared and applied (rules-ownership.md,
 // "Placement"):
 //   - It drops the fields that belong to the server, and [LastAppliedAnnotation], which is a copy of

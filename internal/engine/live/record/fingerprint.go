@@ -88,6 +88,9 @@ func (p Prior) FingerprintJSON() ([]byte, error) {
 		// JSON, only a plan with changes depends on that flag, so it is left out.
 		item.Absent = item.Absent && state.Objects[item.Key] == ""
 		item.LastSeen = LastSeen{}
+		// Added fields only end an empty plan with reconcile_policy = "Exact", which then takes no shortcut.
+		item.Added = nil
+		item.SinceApply = 0
 	}
 
 	return json.Marshal(struct {

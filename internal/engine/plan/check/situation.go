@@ -5,6 +5,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/drift"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -65,6 +66,9 @@ func (c ComponentFacts) Situation(
 		if isStaleHook(change) {
 			s.LiveDigest = "" // Whatever its digest says, the object is not from this upgrade.
 		}
+
+		added := drift.AddedByHand(access, c.HashKey(), change.Recorded, change.Live)
+		s.HasEdits = len(decide.RemovedEdits(change.Want, added, c.HashKey())) > 0
 
 		s.DisownedForSuccessor = access.OwnerLabels().IsDisowned(change.Live)
 		s.Terminating = change.Live.GetDeletionTimestamp() != nil

@@ -37,6 +37,9 @@
 // "reapply_interval" has passed, and updates that the API server has already made. An apply may also keep an
 // object for a pod, although its plan shows the deletion.
 //
+// The interval must not remove manual edits unannounced. So for an object with added fields, the refresh stores their
+// paths and the time since its last write. The plan lists the object if it is due, and otherwise the apply skips it.
+//
 // "details" compares long texts and the schemas of CRDs with those last seen. The state elides them, so private
 // state keeps them, compressed. It omits texts with secrets, and the descriptions in schemas.
 //
@@ -49,6 +52,7 @@
 //   - Which data is lost? losses.go, approved_losses.go.
 //   - What stays although it is no longer rendered? still_used.go if the manifests use it, postponed.go if pods
 //     do, and no_longer_rendered.go for hooks.
+//   - Which manual edits are removed? removed_edits.go, change/decide/removed_edits.go.
 //   - Which workloads restart? restarts.go, disruptions.go, unmasked.go.
 //   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.
 //   - What does a Helm takeover change, and which CRDs does it skip? helm_takeover.go, skipped_crds.go.

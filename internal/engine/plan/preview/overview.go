@@ -27,10 +27,13 @@ func (p Preview) Overview() (text string, known bool) {
 	// These entries say "created", but the apply may adopt the objects.
 	maps.DeleteFunc(c.Entries, func(key, _ string) bool { return p.Planned.CreateOrAdopt[key] })
 	if p.UnknownSettings {
-		// Settings decide which objects stay, and what happens to pods.
+		// Settings decide which objects, edits and data stay, and what happens to pods.
 		c.Deleted = nil
 		c.Staying = nil
 		c.Entries = nil
+		c.RemovedEdits = nil
+	} else {
+		c.LostData = p.Losses().sure().Keys()
 	}
 
 	// The counts leave out postponed deletions, which are still worth an overview.

@@ -79,8 +79,8 @@ func TestAReaderOnlySuspectsARestartThatADryRunDecides(t *testing.T) {
 		change         func(helmRelease)
 		writer, reader string
 	}{
-		"the pods have an annotation that was added by hand": {annotated("prometheus.io/scrape"), sure, possible},
-		"the pods were restarted by hand":                    {annotated("kubectl.kubernetes.io/restartedAt"), none, none},
+		"the refresh has found an annotation of kubectl": {annotated("prometheus.io/scrape"), sure, sure},
+		"the pods were restarted by hand":                {annotated("kubectl.kubernetes.io/restartedAt"), none, none},
 		"the chart spells out a default": {func(s helmRelease) {
 			s.template(strings.Replace(respelledWeb, "hostNetwork:", "dnsPolicy: ClusterFirst, hostNetwork:", 1))
 		}, none, possible},

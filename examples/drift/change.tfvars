@@ -1,0 +1,5 @@
+# A new image.
+#
+#   ~ Deployment.apps/NAMESPACE/web: spec.template.spec.containers[0].image
+
+tag = "3.10"

@@ -100,7 +100,7 @@ func TestWarningsAfterARevertedTakeover(t *testing.T) {
 	s := revertedTakeover(t, "helm3")
 	s.editAs("helm", "ConfigMap/a", `{"data": {"unrecorded": "value-of-the-release"}}`)
 	s.editAs("kubectl-edit", "ConfigMap/a", `{"data": {"debug": "1"}}`)
-	s.wantSays(s.planWarnings(), "set by kubectl-edit:", ".data.debug")
+	s.wantSays(s.planWarnings(), "set by kubectl-edit", ".data.debug")
 	s.wantOmits(s.planWarnings(), ".metadata")
 
 	s.template(readingConfig("a", "{mode: newer}"))

@@ -84,7 +84,7 @@ func changedFields(path string, before, after any) (paths []string) {
 // showsChange reports whether the plan of a component has a changed field, or says that it does not know the object.
 func (p *plan) showsChange(c *component, id ID, object States, path string) bool {
 	switch {
-	case p.warningsAbout(c).titled(titleChanges).cover(id, path):
+	case p.warningsAbout(c).aboutChanges().cover(id, path):
 		return true
 	case c.unknown, c.detailsUnknown, c.isDeleted() && !object.survives():
 		return c.mayHave(id, object)

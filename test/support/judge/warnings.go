@@ -39,6 +39,21 @@ func (all warnings) titled(title *regexp.Regexp) warnings {
 	return slices.DeleteFunc(slices.Clone(all), func(w warning) bool { return !title.MatchString(w.title) })
 }
 
+// aboutChanges returns what the warnings say about changes that only the cluster knows.
+func (all warnings) aboutChanges() warnings {
+	var removals warning
+	isRemoved := false
+	for _, line := range all.titled(titleEdits).allLines() {
+		if indentOf(line) <= 1 {
+			isRemoved = removedRow.MatchString(line) || isRemoved && omittedObject.MatchString(line)
+		}
+		if isRemoved {
+			removals.lines = append(removals.lines, line)
+		}
+	}
+	return append(all.titled(titleChanges), removals)
+}
+
 // of returns the warnings about a component. Those about a resource without a configuration have no address.
 func (all warnings) of(c *component) warnings {
 	return slices.DeleteFunc(slices.Clone(all), func(w warning) bool {

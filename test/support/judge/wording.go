@@ -151,6 +151,8 @@ var (
 	// titleChanges is for the warnings about changes that only the cluster knows.
 	titleChanges = regexp.MustCompile(`adopted by|will lose fields|will get changes that are not in|will differ from|will be resumed$|` +
 		`^The existing component .* will be taken over$|will (patch|restore) \d+ |changes that the plan cannot show$`)
+	// titleEdits is for changed and added fields. Only the rows that match removedRow say what the apply removes.
+	titleEdits = regexp.MustCompile(`modified outside Terraform$`)
 	// titleOtherValues is for the warnings that say that a field does not get the value in "details".
 	titleOtherValues = regexp.MustCompile(`will keep (secret )?values|will differ from|will get changes that are not in|` +
 		`will not be updated to match|keys of others|will stay as in the cluster$|will not be downgraded$`)
@@ -165,6 +167,8 @@ var (
 	lostWithOwner = regexp.MustCompile(`^ \S+   of `)
 	// summedCRDs has the number and the groups of CRDs that stay.
 	summedCRDs = regexp.MustCompile(`^ (\d+) CRDs of (.*?)   `)
+	// removedRow begins the added fields that an object loses.
+	removedRow = regexp.MustCompile(`   set by .*, not in the manifest:$`)
 	// changedObject begins the fields that a resumed installation changes.
 	changedObject = regexp.MustCompile(`^ ~ `)
 	fieldLine     = regexp.MustCompile(`^ {5}(?:keeps )?(\.(?:[^ \[]|\[[^\]]*\])*?):?(?: |$)`)

@@ -11,7 +11,7 @@
 //   - What is adopted or taken over? adoption.go, helm_takeover.go, helm_rollouts.go, resumption.go.
 //   - Can Flux or Argo CD still delete an object? former_tools.go.
 //   - When does an annotation of Helm, Argo CD or Flux matter? gitops.go, gitops_order.go.
-//   - What happens to the fields of others? edits_*.go, fields_reset.go, added_by_hand.go, foreign_keys.go.
+//   - What happens to the fields of others? edits*.go, fields_reset.go, added_by_hand.go, foreign_keys.go.
 //   - Where does the API server store something else? server_changes.go, values_replaced.go, staying.go.
 //   - What happens to pods and traffic? pods.go, restarts.go, recreated.go, dropped_pods.go, load_balancers.go.
 //   - What happens to CRDs? stored_objects.go, downgrade.go, types.go, ownerless.go.

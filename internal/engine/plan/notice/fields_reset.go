@@ -19,6 +19,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
+// topicFieldsReset is for an adoption or a takeover.
 var topicFieldsReset = &topic{
 	title: "{n} {object|objects} of component {component} will lose fields set by other tools",
 	closing: ` To keep these fields, add them to the manifests. Unless they come from Helm or adopted_field_managers, ` +
@@ -38,11 +39,12 @@ func FieldsReset(
 		printed.Privacy.NoValues = true
 	}
 
+	isTakeover := change.OnlyLabelled || observe.BelongsToRelease(s, change.Live, rec)
 	linesOf := func(lost *fieldpath.Set) []string {
 		differences := display.ViewOf(s.OwnerLabels(), &printed).
 			FieldDifferences(lost, change.Live, display.ObjectOf(remaining))
 		lines := blockOf(change.ID.String(), slices.DeleteFunc(differences, isAboutDeployer))
-		if change.OnlyLabelled || observe.BelongsToRelease(s, change.Live, rec) {
+		if isTakeover {
 			// The labels of Helm and Flux are meant to disappear in a takeover.
 			return withoutToolLabels(lines)
 		}
@@ -58,7 +60,12 @@ func FieldsReset(
 		return len(linesOf(taken.Intersection(toRemove))) > 0
 	})
 
-	n := noticeAbout(topicFieldsReset, change.ID.String(),
+	about := topicAdditionsRemoved
+	if isTakeover || send.AdoptionOf(change) != observe.NoAdoption {
+		about = topicFieldsReset
+	}
+
+	n := noticeAbout(about, change.ID.String(),
 		fmt.Sprintf("set by %s, not in the manifest:", managers), lines[1:]...)
 	return withPrefix(s.Options.AnnotationPrefix, []Notice{n})
 }

@@ -87,6 +87,8 @@ type topic struct {
 	// closing is the last line, which explains the notices or says what to do. In it, PREFIX stands for
 	// the prefix of annotations.
 	closing string
+	// replacesClosing drops the closing of the previous topic with the same title, so that their warning has only one.
+	replacesClosing bool
 	// complete lists every notice, however many there are.
 	complete bool
 	// sumUp separates what is special about single objects from what many have in common. It can be nil.

@@ -53,6 +53,27 @@ func TestLossesOfDataShareOneWarning(t *testing.T) {
 	}
 }
 
+func TestEditsShareOneWarningAndOnePieceOfAdvice(t *testing.T) {
+	changed := noticeOf(topicEditsReset, " A   changed")
+	removed := noticeOf(topicAdditionsRemoved, " A   removed")
+	kept := noticeOf(topicAddedByHand, " B   kept")
+	for name, c := range map[string]struct {
+		notices []Notice
+		want    []string
+	}{
+		"only a changed field":   {changed, []string{" A   changed", topicEditsReset.closing}},
+		"only added fields":      {slices.Concat(kept, removed), []string{" A   removed", " B   kept", adviceWithAdditions}},
+		"a changed and an added": {slices.Concat(kept, changed), []string{" A   changed", " B   kept", adviceWithAdditions}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			want := []fault.Warning{{Title: topicEditsReset.titleOf("shop/web", len(c.notices)), Lines: c.want}}
+			if diff := cmp.Diff(want, Warnings("shop/web", withPrefix("PREFIX", c.notices))); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}
+
 func TestLongWarnings(t *testing.T) {
 	for name, c := range map[string]struct {
 		about *topic
@@ -73,8 +94,8 @@ func TestLongWarnings(t *testing.T) {
 
 func TestTitlesMatchTheNumberOfNotices(t *testing.T) {
 	for n, want := range map[int]string{
-		1: "1 object of component shop/web has fields that are not in its manifest",
-		2: "2 objects of component shop/web have fields that are not in their manifests",
+		1: "1 object of component shop/web was modified outside Terraform",
+		2: "2 objects of component shop/web were modified outside Terraform",
 	} {
 		if got := Warnings("shop/web", noticePerLine(topicAddedByHand, slices.Repeat([]string{" object"}, n)))[0].Title; got != want {
 			t.Errorf("got %q, want %q", got, want)

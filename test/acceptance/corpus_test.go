@@ -276,7 +276,7 @@ func (l *life) configure(chart string) {
 // Only an error of the apply ends the life.
 func (l *life) applyStep(step string) {
 	l.Helper()
-	audit, before := testcluster.OpenAudit(l.T, l.kubeconfig), l.changes()["component.web"]
+	audit, before := l.openAudit(), l.changes()["component.web"]
 	config := l.configObjects()
 	said := l.terraform(0, approved...)
 	l.Cleanup(func() {

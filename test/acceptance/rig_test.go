@@ -29,6 +29,7 @@ import (
 	"k8s.io/client-go/restmapper"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/support/live"
@@ -106,6 +107,10 @@ func (w *world) make(ctx context.Context, kubeconfig string) error {
 	if err := w.ownCache(); err != nil {
 		return err
 	}
+	// Real applies are hours apart. The variable also reaches a provider that runs in this process.
+	if err := os.Setenv(session.ReapplyVariable, "1"); err != nil {
+		return err
+	}
 	w.cluster, err = live.Connect(kubeconfig)
 	if err != nil {
 		return err
@@ -159,6 +164,8 @@ type story struct {
 	data        *dataPromise
 	plans       *planPromise
 	setting     setting
+	// isWithinInterval is set by withinReapplyInterval.
+	isWithinInterval bool
 }
 
 // lastPlan is what Terraform planned last for the configuration in a folder. It is empty
@@ -219,6 +226,22 @@ func (s *story) useCLI(program string) {
 
 // onOneMachine lets all further commands share their home, for what needs a hint or a cache.
 func (s *story) onOneMachine() { s.dir = s.dir.OnOneMachine() }
+
+// withinReapplyInterval gives all further commands the real default of reapply_interval, so that they write no
+// object for that reason.
+func (s *story) withinReapplyInterval() {
+	s.dir = s.dir.With(session.ReapplyVariable + "=")
+	s.isWithinInterval = true
+}
+
+// openAudit begins the check that an apply writes what "changes" announces. A write that only the reapply interval
+// causes has no entry, so it is left to the judge, which compares the content.
+func (s *story) openAudit() *testcluster.Audit {
+	s.Helper()
+	audit := testcluster.OpenAudit(s.T, s.kubeconfig)
+	audit.MayReapply = func(string) bool { return !s.isWithinInterval }
+	return audit
+}
 
 // part returns the story for a test that is a part of it.
 func (s *story) part(t *testing.T) *story {
@@ -432,7 +455,7 @@ func (s *story) refused(args ...string) string {
 // nothing is left to do.
 func (s *story) apply(args ...string) string {
 	s.Helper()
-	audit, before := testcluster.OpenAudit(s.T, s.kubeconfig), s.changes()
+	audit, before := s.openAudit(), s.changes()
 	last := *s.last
 	said := s.terraform(0, append([]string{"apply", "-no-color", "-input=false", "-auto-approve"}, args...)...)
 	if len(args) == 0 {

@@ -68,6 +68,7 @@ func TestEditsAroundAFailedApplyAreDrift(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", gated(twoMaps+"\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: large}, data: {k: '"+longText+"'}}", 1))
+	s.withinReapplyInterval()
 	r.duringWait("failed", func() { r.edit("ConfigMap/large", `{"data": {"k": "by hand"}}`) })
 	_, err := s.apply()
 	r.wantError(err, "ConfigMap/NAMESPACE/gate")

@@ -18,7 +18,7 @@ import (
 func TestDriftBetweenPlanAndApplyIsNotForgotten(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", twoMaps)
+	s := r.story("c", twoMaps).withinReapplyInterval()
 	s.mustApply()
 	s.write(strings.Replace(twoMaps, `"1"`, `"2"`, 1))
 	approved := s.mustPlan().Preview.Planned.Objects

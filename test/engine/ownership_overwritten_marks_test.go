@@ -49,7 +49,7 @@ func withEachOverwrite(t *testing.T, test func(r *rig, overwrite func(id string)
 func TestOverwrittenMarksKeepTheOwner(t *testing.T) {
 	t.Parallel()
 	withEachOverwrite(t, func(r *rig, overwrite func(string)) {
-		s := r.story("c", serverSecret)
+		s := r.story("c", serverSecret).withinReapplyInterval()
 		s.mustApply()
 		overwrite("Secret/server")
 		before := r.versions("Secret/server")

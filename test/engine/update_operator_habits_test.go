@@ -16,7 +16,7 @@ func TestAnnotationsThatReachPodsStayTheSame(t *testing.T) {
 	}
 	r.create(schemalessType("OpenTelemetryCollector", "opentelemetry.io"))
 	r.parse(collector("{}")) // waits until the type is served
-	s := r.story("c", collector("{a: 1}"))
+	s := r.story("c", collector("{a: 1}")).withinReapplyInterval()
 	s.mustApply()
 	annotations := r.mustLive(id).GetAnnotations()
 	r.compare(s.record().Inventory[0].Digest, annotations["terraform-provider-component/digest"])

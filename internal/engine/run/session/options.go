@@ -59,6 +59,10 @@ type Options struct {
 // CheckShortcutsVariable is the environment variable that sets [Options.CheckShortcuts].
 const CheckShortcutsVariable = "COMPONENT_CHECK_SHORTCUTS"
 
+// ReapplyVariable is the environment variable with which the project's tests let the default reapply interval pass at
+// once. Their applies are only seconds apart.
+const ReapplyVariable = "COMPONENT_TEST_REAPPLY"
+
 // Logs says who may see what containers write.
 type Logs int
 

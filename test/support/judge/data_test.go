@@ -30,6 +30,7 @@ func TestWarningsAboutData(t *testing.T) {
 		stories["a warning names "+key] = story{warnings: loses + "KEY"}
 		stories["only an entry names "+key] = story{finding: silent}
 		for name, s := range stories {
+			s.more = "+ what_changes = (known after apply)" // TestSavedData is about the overview.
 			s.changes = cmp.Or(s.changes, leaves)
 			s.before = cmp.Or(s.before, bound)
 			s.writes = cmp.Or(s.writes, "d")

@@ -33,3 +33,11 @@ const (
 	autoscalerDecides      Exception = "`replicas` counts as in `ignore_fields`, even after the field leaves the manifest."
 	leftToOthers           Exception = "The plan warns if a removed field stays, unless it is ignored, a default, or another manager's `replicas`."
 )
+
+// These allow a fact that only a warning tells. Add one only for what no refresh can know.
+const (
+	notYetRefreshed    Exception = "No refresh has read the objects that a create finds, or that an update adopts or begins to patch."
+	destroyHasNoValues Exception = "A destroy has no planned values."
+	editAfterRefresh   Exception = "An edit after the last refresh is not in the state."
+	onlyDryRunKnows    Exception = "Only a dry run shows what admission changes, and which of Helm's fields return as defaults."
+)

@@ -114,6 +114,7 @@ func TestFalsifiedApplies(t *testing.T) {
 		"1 to delete", "2 to delete",
 		"Deleted: ", "Deleted: PersistentVolumeClaim data, ",
 	).Replace(string(recorded))
+	saved := strings.Replace(pruning, "Deleted: ", "Data deleted: PersistentVolumeClaim data\n            Deleted: ", 1)
 	warning := "\nWarning: 1 object of component shop/web will be deleted with its data\n\n " + claim
 	lost := story{writes: "d", before: "spec: {volumeName: disk}"}
 	for name, c := range map[string]struct {
@@ -125,7 +126,8 @@ func TestFalsifiedApplies(t *testing.T) {
 			string(recorded), "Service/shop/web", story{writes: "c", after: exists}, "Service/shop/web was created, but the plan does not say so",
 		},
 		"a bound PVC has no warning":  {pruning, claim, lost, claim + " was deleted, but no warning of the plan names its data"},
-		"a bound PVC has its warning": {pruning + warning, claim, lost, ""},
+		"a bound PVC has its warning": {saved + warning, claim, lost, ""},
+		"it has only its warning":     {"component.web: Refreshing state...\n" + pruning + warning, claim, lost, "only a warning says that " + claim + " is deleted with its data"},
 	} {
 		id, _ := ParseID(c.key)
 		cluster := append(upgradedShop(t), c.story.cluster(t, id))

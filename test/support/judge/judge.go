@@ -10,6 +10,8 @@
 //   - The counts, images and values of the overview are true, and it lacks no new image of a workload.
 //   - The pods have gained the privileges that the overview names, and it omits none whose value the plan may print.
 //   - Each certain downtime fits the live workload, and no restart of a known number of pods omits its downtime.
+//   - Even without its warnings, the plan names the removed fields, the restarts and the deleted data.
+//   - Each manual edit that the plan removes had the manager that it names, and is gone.
 //
 // It knows only what Terraform has printed, the audit log, and what the API server says about live objects. It
 // shares no code with the provider. All words that it expects are in wording.go, and all exceptions in exceptions.go.
@@ -74,6 +76,8 @@ func Judge(output Output, clusters ...Cluster) Verdict {
 			t.checkEntries(c)
 			t.checkCounts(c)
 			t.checkOverview(c)
+			t.checkRemovalsAreSaved(c)
+			t.checkDataIsSaved(c)
 			verdicts = append(verdicts, t.Verdict)
 		}
 		all.Add(slices.MinFunc(verdicts, func(a, b Verdict) int { return len(a.Findings) - len(b.Findings) }))

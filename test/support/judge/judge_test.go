@@ -29,6 +29,8 @@ type story struct {
 	writes string
 	// defaulted means that the API server restores whatever the object lacks.
 	defaulted bool
+	// withoutRefresh stands for -refresh=false.
+	withoutRefresh bool
 
 	finding string
 	excused Exception
@@ -46,6 +48,9 @@ func (s story) output(id ID) Output {
 		symbol = "~"
 	}
 	text := fmt.Sprintf("Terraform will perform the following actions:\n\n  # component.web will be changed\n%3s resource \"component\" \"web\" {\n", symbol)
+	if !s.withoutRefresh {
+		text = "component.web: Refreshing state... [id=shop/web]\n" + text
+	}
 	if s.changes == unknownChanges {
 		text += "      ~ changes      = {\n          - \"KEY\" = \"created (1)\"\n        } -> (known after apply)\n"
 	} else if s.changes != "" {
@@ -224,24 +229,26 @@ func TestRestarts(t *testing.T) {
 		old, changed = "spec: {replicas: 2, template: {a: 1}}", "spec: {replicas: 2, template: {a: 2}}"
 		restarts     = `~ "KEY" = "created (1)" -> "updated (2): .a; restarts 2 pods"`
 		silent       = "does not say so"
+		onlyWarned   = "only a warning says so"
 		denied       = "says that it does not"
 		confirmed    = "W: will restart its pods\n KEY   restarts 2 pods"
 		ofAReader    = "\nWarning: A component was planned without permission to write\n\n  with component.other,\n"
 	)
 	stories := map[string]story{
 		"the entry announces it":      {changes: restarts},
-		"a warning announces it":      {changes: updated, warnings: confirmed},
+		"a warning announces it":      {changes: updated, warnings: confirmed, finding: onlyWarned},
+		"it does so in an adoption":   {changes: `+ "KEY" = "adopted (2)"`, warnings: confirmed, excused: notYetRefreshed},
 		"nothing announces it":        {changes: updated, finding: silent},
-		"a password is in its name":   {changes: updated, warnings: "W: will restart its pods\n Deployment.apps/shop/w(sensitive)   restarts 2 pods"},
+		"a password is in its name":   {changes: updated, warnings: "W: will restart its pods\n Deployment.apps/shop/w(sensitive)   restarts 2 pods", finding: onlyWarned},
 		"another masked name has it":  {changes: updated, warnings: "W: x\n This workload starts a rolling update: Deployment.apps/shop/a(sensitive)b.", finding: silent},
 		"the apply is too late":       {changes: updated, applied: confirmed, finding: silent},
-		"the plan could not check":    {changes: updated, warnings: "W: could not be checked", applied: confirmed},
-		"that warning is folded":      {changes: updated, warnings: ofAReader + "(and one more similar warning elsewhere)", applied: confirmed},
+		"the plan could not check":    {changes: updated, warnings: "W: could not be checked", applied: confirmed, finding: onlyWarned},
+		"that warning is folded":      {changes: updated, warnings: ofAReader + "(and one more similar warning elsewhere)", applied: confirmed, finding: onlyWarned},
 		"only another one has it":     {changes: updated, warnings: ofAReader, applied: confirmed, finding: silent},
 		"an earlier apply had one":    {changes: `~ "KEY" = "updated (2): .a; restarts 2 pods" -> "updated (3): .b"`, finding: silent},
 		"a warning takes it back":     {changes: restarts, warnings: "W: will not restart its pods\n KEY", finding: denied},
 		"a takeover denies it":        {warnings: "W: will be taken over\n No workload starts a rolling update.\n" + confirmed, finding: denied},
-		"a takeover announces it":     {warnings: "W: will be taken over\n This workload starts a rolling update: KEY."},
+		"a takeover announces it":     {warnings: "W: will be taken over\n This workload starts a rolling update: KEY.", finding: onlyWarned},
 		"the template stays":          {changes: updated, after: "spec: {replicas: 3, template: {a: 1}}"},
 		"there are no pods":           {changes: updated, after: "spec: {replicas: 0, template: {a: 2}}"},
 		"the rollout is paused":       {changes: updated, after: "spec: {replicas: 2, paused: true, template: {a: 2}}"},
@@ -276,7 +283,7 @@ func TestWrappedSentences(t *testing.T) {
 		}
 	}
 	play(t, "Deployment.apps/shop/web", map[string]story{
-		"a restart is announced":  restart("This workload starts a\nrolling update:\nKEY.", ""),
+		"a restart is announced":  restart("This workload starts a\nrolling update:\nKEY.", "only a warning says so"),
 		"a restart is denied":     restart("No workload starts\na rolling update.", "says that it does not"),
 		"another sentence has it": restart("This workload starts a rolling update: A/b.\nIt keeps KEY.", "does not say so"),
 		"a sentence is no row": {

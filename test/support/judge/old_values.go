@@ -9,6 +9,10 @@ func (t *trial) checkOldValue(c *component, f field, object States) {
 	if object.Before == nil {
 		return
 	}
+	if f.addedBy() != nil {
+		t.checkAddedBy(f, object)
+		return
+	}
 	places := place{value: object.Before.Object}.find(f.path)
 	if len(places) == 0 {
 		places = []place{{}}

@@ -94,11 +94,14 @@ func (p *plan) showsChange(c *component, id ID, object States, path string) bool
 	case p.withoutFields:
 		return c.lists(id) || versionLabel.MatchString(path)
 	}
+	return c.changesOfExisting().shows(id, path)
+}
 
-	// The manifest of an adopted object does not say what changes.
+// changesOfExisting returns "details" without the manifests of adopted objects, which do not say what changes.
+func (c *component) changesOfExisting() details {
 	changes := c.details
 	changes.fields = slices.DeleteFunc(slices.Clone(changes.fields), c.isSpecOfNewObject)
-	return changes.shows(id, path)
+	return changes
 }
 
 // shows reports whether a line is about a field, a part of it, or what contains it.

@@ -16,6 +16,9 @@ type overview struct {
 	// deleted and hooks have no groups. countsDeleted means that further objects are deleted.
 	deleted, hooks []ID
 	countsDeleted  bool
+	// lostData and countsLostData are the same for the objects with data.
+	lostData       []ID
+	countsLostData bool
 	counts         map[outcome]int
 	// height counts the printed lines, so a wrapped line counts several times.
 	height int
@@ -48,6 +51,9 @@ func readOverview(lines []string) *overview {
 		if found := deletedLine.FindStringSubmatch(section[0]); found != nil {
 			o.deleted = append(o.deleted, readNames(found[1])...)
 			o.countsDeleted = o.countsDeleted || countedRest.MatchString(found[1])
+		} else if found := lostDataLine.FindStringSubmatch(section[0]); found != nil {
+			o.lostData = append(o.lostData, readNames(found[1])...)
+			o.countsLostData = o.countsLostData || countedRest.MatchString(found[1])
 		} else if hooksSection.MatchString(section[0]) {
 			for _, found := range hooksOfEvent.FindAllStringSubmatch(strings.Join(section, "\n"), -1) {
 				o.hooks = append(o.hooks, readNames(found[1])...)

@@ -8,7 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// checkOverview checks the height of a component's overview, and its images, restarts, privileges, downtime and values.
+// checkOverview checks the height of a component's overview, and its images, restarts, privileges, downtime, values and
+// manual edits.
 func (t *trial) checkOverview(c *component) {
 	const maxLines = 25
 	if c.overview != nil && c.overview.height > maxLines {
@@ -33,6 +34,7 @@ func (t *trial) checkOverview(c *component) {
 			}
 		}
 	}
+	t.checkRemovedEdits(c)
 	t.checkImagesAreNamed(c)
 	t.checkPrivilegesAreGained(c)
 	t.checkPrivilegesAreNamed(c)

@@ -121,7 +121,8 @@ func overlap(shown, named string) bool {
 	for i := range min(len(a), len(b)) {
 		name, byName := strings.CutPrefix(strings.ReplaceAll(b[i], `"`, ""), "[name=")
 		byOtherKeys := !byName && a[i][0] == '[' && strings.Contains(b[i], "=")
-		if a[i] != b[i] && a[i] != "["+name && !byOtherKeys {
+		isMaskedItem := a[i] == "["+maskedWord+"]" && b[i][0] == '['
+		if a[i] != b[i] && a[i] != "["+name && !byOtherKeys && !isMaskedItem {
 			return false
 		}
 	}

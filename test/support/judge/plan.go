@@ -16,12 +16,15 @@ type plan struct {
 	changesBlueprints, runsTests, restartsByAction bool
 	// withoutFields is [Output.WithoutFields].
 	withoutFields bool
+	// refreshed is false for a plan with -refresh=false, or without a state.
+	refreshed bool
 }
 
 // action is the symbol in front of a resource.
 type action string
 
 const (
+	create       action = "+"
 	destroy      action = "-"
 	replace      action = "-/+"
 	replaceFirst action = "+/-"
@@ -41,8 +44,8 @@ type component struct {
 	unfinished bool
 	entries    []entry
 	details    details
-	// detailsUnknown means that the plan prints "(known after apply)" for them.
-	detailsUnknown bool
+	// detailsUnknown and overviewUnknown mean that the plan prints "(known after apply)" for them.
+	detailsUnknown, overviewUnknown bool
 	// overview is that of the plan. If the objects are unknown, it is that of the apply. It can be nil.
 	overview *overview
 	// ignored are the names of the fields that the plan prints in ignore_fields.
@@ -98,6 +101,7 @@ func readPlan(output Output) *plan {
 	text := decoration.ReplaceAllString(output.Plan, "")
 	p := &plan{warnings: readWarnings(text), runsTests: testAction.MatchString(text), restartsByAction: restartAction.MatchString(text)}
 	p.applied, p.withoutFields = p.warnings, output.WithoutFields
+	p.refreshed = refreshLine.MatchString(text)
 	if output.Apply != "" {
 		p.applied = readWarnings(decoration.ReplaceAllString(output.Apply, ""))
 	}
@@ -195,6 +199,7 @@ func (r block) component() *component {
 		c.names = append(c.names, id[strings.LastIndex(id, ":")+1:]) // The name of a cluster can come first.
 	}
 	c.detailsUnknown = r.attribute("details").isUnknown()
+	c.overviewUnknown = r.attribute("what_changes").isUnknown()
 	c.entries, c.unknown = r.attribute("changes").entries()
 	for _, found := range ignoredPointer.FindAllStringSubmatch(strings.Join(r.attribute("ignore_fields").lines, "\n"), -1) {
 		c.ignored = append(c.ignored, strings.NewReplacer("~1", "/", "~0", "~").Replace(found[1]))

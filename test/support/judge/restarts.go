@@ -27,6 +27,8 @@ func (t *trial) checkRestartsAreAnnounced() {
 			t.report(exception, "%s has restarted its pods, but the plan says that it does not", id)
 		case !announced && (!t.restartsByAction || restartedAt(object.Before) == restartedAt(object.After)):
 			t.report(exception, "%s has restarted its pods, but the plan does not say so", id)
+		case announced:
+			t.checkRestartIsSaved(id, object)
 		}
 	}
 }
@@ -63,7 +65,7 @@ func podsOf(workload *unstructured.Unstructured) int64 {
 }
 
 func (p *plan) announcesRestart(c *component, id ID, object States) bool {
-	warned, entry := p.warningsAbout(c), c.entryOf(id)
+	warned := p.warningsAbout(c)
 	listed := slices.ContainsFunc(warned.statements(), func(line string) bool {
 		return listsRestarts.MatchString(line) && (mentions(line, id) || countedRest.MatchString(line))
 	})
@@ -75,6 +77,12 @@ func (p *plan) announcesRestart(c *component, id ID, object States) bool {
 	case c.unknown:
 		return c.overview.restarts(id)
 	}
+	return c.plansRestart(id)
+}
+
+// plansRestart reports whether the planned values announce a restart, or do not know the workload.
+func (c *component) plansRestart(id ID) bool {
+	entry := c.entryOf(id)
 	if entry == unknownValue && (c.overview == nil || slices.ContainsFunc(c.details.unknown, id.is)) {
 		return true
 	}

@@ -15,6 +15,7 @@ var (
 	sourceLine     = regexp.MustCompile(`^  with (.*),$`)
 	endOfWarning   = regexp.MustCompile(`^(Error: |─|╵|Apply complete|Destroy complete|\S+: (Creating|Modifying|Destroying|Importing)\.\.\.)`)
 	foldedWarnings = regexp.MustCompile(`\(and \w+ more similar warnings? elsewhere\)`)
+	refreshLine    = regexp.MustCompile(`: Refreshing state\.\.\.`)
 	testAction     = regexp.MustCompile(`\baction( "|\.)component_test\b`)
 	restartAction  = regexp.MustCompile(`\baction( "|\.)component_restart\b`)
 )
@@ -68,6 +69,7 @@ var (
 	permissionField = regexp.MustCompile(`^\.(rules|subjects|roleRef)\b`)
 	versionLabel    = regexp.MustCompile(`\.metadata\.labels\.(helm\.sh/chart|app\.kubernetes\.io/version|chart)$`)
 	placeholder     = regexp.MustCompile(`^\([^()]*\)`)
+	addedBefore     = regexp.MustCompile(`^\(added by (.*)\)$`)
 	omittedDiff     = regexp.MustCompile(`^and \d+ more changed line`)
 	// mask matches what stands for a value, or for a part of it.
 	mask = regexp.MustCompile(`\((sensitive|write-only|ignored once created|generated|known after apply|[\d.]+ KiB, sha256:)`)
@@ -101,6 +103,8 @@ var (
 	orderSection   = regexp.MustCompile(`^Order:`)
 	purgedInOrder  = regexp.MustCompile(`(\w+ \S+) \((?:then deleted|deleted after wave \d+)\)`)
 	deletedLine    = regexp.MustCompile(`^Deleted: (.*)$`)
+	lostDataLine   = regexp.MustCompile(`^Data deleted: (.*)$`)
+	editsSection   = regexp.MustCompile(`^Manual edits removed:`)
 	downtimeLine   = regexp.MustCompile(`^Downtime: (possibly )?(.*)$`)
 	hooksSection   = regexp.MustCompile(`^Hooks:`)
 	hooksOfEvent   = regexp.MustCompile(`\b(?:pre|post)-[a-z]+: ([^;\n]*?)(?:, with \d+ other objects?)?(?:;|\n|$)`)
@@ -126,11 +130,12 @@ var shortKinds = map[string]string{"CRD": "CustomResourceDefinition"}
 
 // Titles of warnings.
 var (
-	titleDeletes  = regexp.MustCompile(`be deleted with \w+ data$|deleted and recreated$|that must be absent$|of an unfinished run$|may lose data$`)
-	titleDataGoes = regexp.MustCompile(`will be deleted with \w+ data$`)
-	titlePrunes   = regexp.MustCompile(`^The existing component .* will be taken over$|will be resumed$`)
-	titleResumes  = regexp.MustCompile(`will be resumed$`)
-	titleStays    = regexp.MustCompile(`will stay in the cluster$|no longer belongs? to component|will restore \d+ patched`)
+	titleDeletes   = regexp.MustCompile(`be deleted with \w+ data$|deleted and recreated$|that must be absent$|of an unfinished run$|may lose data$`)
+	titleDataGoes  = regexp.MustCompile(`will be deleted with \w+ data$`)
+	titleDataMayGo = regexp.MustCompile(`may be deleted with \w+ data$`)
+	titlePrunes    = regexp.MustCompile(`^The existing component .* will be taken over$|will be resumed$`)
+	titleResumes   = regexp.MustCompile(`will be resumed$`)
+	titleStays     = regexp.MustCompile(`will stay in the cluster$|no longer belongs? to component|will restore \d+ patched`)
 	// titleDataAtRisk is for all warnings that allow an apply to delete data.
 	titleDataAtRisk = regexp.MustCompile(`be deleted with \w+ data$|may lose data$`)
 	// These are about a whole component.

@@ -33,7 +33,8 @@ func TestATakeoverEndsWithoutItsRecord(t *testing.T) {
 		password := s.serverPassword()
 
 		s.template(generatedLogin + releasedMaps("app"))
-		s.wantSays(s.planWarnings(), "will delete 1 object of an unfinished run", "ConfigMap/NAMESPACE/leaves")
+		s.wantSays(s.planWarnings(), "will delete 1 object of an unfinished run", "ConfigMap/NAMESPACE/leaves",
+			"(Secret/NAMESPACE/sh.helm.release.v1.c.*) are deleted")
 		s.mustApply()
 		s.compare(password, s.serverPassword())
 		s.compare(true, s.live("ConfigMap/leaves") == nil && s.live(releaseSecret) == nil)

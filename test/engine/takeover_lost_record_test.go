@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 
@@ -111,4 +112,29 @@ func (s helmRelease) wantReleaseStays() {
 	_, err = s.execute(s.Context(), nil)
 	s.must(err)
 	s.compare(before, s.versions(releaseSecret))
+}
+
+func TestADestroyKeepsTheRecordUntilTheReleaseIsGone(t *testing.T) {
+	s := newHelmRelease(t, "helm3", releasedMaps("app"))
+	s.must(s.upgrade())
+	s.importIt()
+	s.wire.refuseAfter(func(q request) bool { return q.method == http.MethodDelete && strings.HasSuffix(q.path, ".c.v1") })
+	s.compare(true, s.destroy() != nil)
+	s.compare(true, s.live(releaseSecret) == nil && s.live(serverRecord) != nil)
+
+	s.wire.refuseAfter(nil)
+	s.mustDestroy()
+	s.compare(true, s.live(serverRecord) == nil)
+}
+
+func TestAnImportOffersNoUninstalledRelease(t *testing.T) {
+	s := newHelmRelease(t, "helm3", releasedMaps("app"))
+	s.must(s.upgrade())
+	_, err := s.engine.Import(s.Context(), s.identity())
+	s.wantError(err, "helm:NAMESPACE/c")
+
+	s.must(s.helm("uninstall", "c", "--keep-history"))
+	_, err = s.engine.Import(s.Context(), s.identity())
+	s.wantError(err, "does not exist")
+	s.wantOmits(err.Error(), "helm:")
 }

@@ -246,3 +246,24 @@ func TestAForbiddenKindThatWasNeverAppliedCountsAsAbsent(t *testing.T) {
 	s.refresh()
 	s.compare(true, s.prior == nil)
 }
+
+func TestAFailedUpdateWithoutTheRecordForgetsNoObject(t *testing.T) {
+	t.Parallel()
+	server := generatedLogin + workload("Deployment", "web", "")
+	s := newRig(t).chartStory("c", server)
+	s.mustApply()
+	password := s.serverPassword()
+	s.remove(serverRecord)
+
+	changed := strings.Replace(server, "app:1", "app:2", 1)
+	s.template(changed + withFailingPods(hookJob("migrate", "pre-upgrade", "")))
+	_, err := s.apply()
+	s.wantError(err, "pre-upgrade hook")
+
+	s.template(changed + hookJob("migrate", "pre-upgrade", ""))
+	details := s.plannedDetails()
+	s.wantSays(details, `"registry.example/app:1" -> "registry.example/app:2"`)
+	s.wantOmits(details, "Secret/")
+	s.mustApply()
+	s.compare(password, s.serverPassword())
+}

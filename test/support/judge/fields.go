@@ -198,6 +198,10 @@ func (t *trial) isDefault(object *unstructured.Unstructured, p place) bool {
 		return false
 	}
 	lacking, _ := without(object.Object, p.steps).(map[string]any)
+	if object.GetKind() == "Job" && len(p.steps) == 2 && p.steps[1].field == "completions" {
+		// A Job only gets this default together with that of parallelism.
+		unstructured.RemoveNestedField(lacking, "spec", "parallelism")
+	}
 	stored := t.cluster.Defaulted(&unstructured.Unstructured{Object: lacking})
 	if stored == nil {
 		return false

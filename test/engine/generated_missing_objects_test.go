@@ -92,17 +92,27 @@ func TestATakeoverKnowsThePasswordThatTheChartLooksUp(t *testing.T) {
 }
 
 func TestARevertedTakeoverRestoresAMissingSecret(t *testing.T) {
-	s := newHelmRelease(t, "helm3", databaseLogin)
-	s.must(s.upgrade())
-	s.must(s.upgrade())
-	password := s.loginData("password")
-	s.importIt()
-	s.template(withFailingPods(hookJob("migrate", "pre-upgrade", "")))
-	_, err := s.apply()
-	s.wantError(err, "pre-upgrade hook")
+	t.Parallel()
+	for name, lost := range map[string][]string{
+		"the record exists":       {"Secret/login"},
+		"the record is lost, too": {"Secret/login", "Secret/component.c"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newHelmRelease(t, "helm3", databaseLogin)
+			s.must(s.upgrade())
+			s.must(s.upgrade())
+			password := s.loginData("password")
+			s.importIt()
+			s.template(withFailingPods(hookJob("migrate", "pre-upgrade", "")))
+			_, err := s.apply()
+			s.wantError(err, "pre-upgrade hook")
 
-	s.remove("Secret/login")
-	s.template(databaseLogin)
-	s.mustApply()
-	s.compare(password, s.loginData("password"))
+			for _, id := range lost {
+				s.remove(id)
+			}
+			s.template(databaseLogin)
+			s.mustApply()
+			s.compare(password, s.loginData("password"))
+		})
+	}
 }

@@ -3,6 +3,8 @@ package record
 import (
 	"cmp"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -14,9 +16,10 @@ type MarkedRelease struct {
 	Release Release
 	// ObjectNamespace is the default namespace of its objects; see [Record.ObjectNamespace].
 	ObjectNamespace string
-	// CRDs and Secrets are [Record.ReleaseCRDs] and [Record.ReleaseSecrets].
-	CRDs    map[string]bool
-	Secrets *redact.Redactor
+	// CRDs, Manifests and Secrets are [Record.ReleaseCRDs], [Record.ReleaseManifests] and [Record.ReleaseSecrets].
+	CRDs      map[string]bool
+	Manifests map[string]*unstructured.Unstructured
+	Secrets   *redact.Redactor
 }
 
 // ContinueTakeover makes a new record, which replaces a lost one, take over a release. marked may be nil.
@@ -27,6 +30,7 @@ func (r *Record) ContinueTakeover(marked *MarkedRelease) {
 
 	r.Release = &marked.Release
 	r.ReleaseCRDs = marked.CRDs
+	r.ReleaseManifests = marked.Manifests
 	r.ReleaseSecrets = marked.Secrets
 	r.Inputs = Inputs{component.TargetNamespaceInput: marked.ObjectNamespace}
 }

@@ -165,6 +165,7 @@ func FindMarked(
 		Release:         ref,
 		ObjectNamespace: found.Namespace,
 		CRDs:            history.keysInCRDFolder(),
+		Manifests:       history.deployedManifests(),
 		Secrets:         history.noteSecrets(s),
 	}, nil
 }

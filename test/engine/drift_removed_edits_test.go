@@ -304,3 +304,18 @@ func TestALostRecordRemovesOnlyAnnouncedEdits(t *testing.T) {
 	s.mustApply()
 	r.wantFields(map[string]any{"ConfigMap/a data.added": nil})
 }
+
+func TestAVariableThatMayStayTheSameLeavesRemovedEditsOpen(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", withReconcilePolicy("on-object-or-component-change", configMap("x")))
+	s.component.PostBuild = &component.PostBuild{Substitute: map[string]string{"host": "a"}}
+	s.mustApply()
+	s.edit("ConfigMap/x", `{"data": {"hotfix": "on"}}`)
+
+	s.component.PostBuild = &component.PostBuild{}
+	s.component.Unresolved = []string{"host"}
+	details, known := s.mustPlan().Preview.Details(false)
+
+	s.wantSays(details, ".data.hotfix: (added by kubectl-edit) -> (removed)")
+	s.compare(false, known)
+}

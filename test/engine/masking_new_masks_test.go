@@ -54,6 +54,21 @@ func TestAMaskThatComesOrGoesWritesNoObject(t *testing.T) {
 	s.wantSays(canonical(s.prior.Objects), password)
 }
 
+func TestANewMaskRemovesNoHotfix(t *testing.T) {
+	t.Parallel()
+	values := map[string]any{"password": "correct4horse7battery"}
+	s := newRig(t).chartStory("c", mapWithPassword)
+	s.component.Values = values
+	s.mustApply()
+	s.edit("ConfigMap/x", `{"data": {"hotfix": "on"}}`)
+
+	s.component.Values = nil
+	s.component.Sensitive = values
+	s.compare(s.prior.Changes, s.mustPlan().Preview.Planned.Changes)
+	s.mustApply()
+	s.wantFields(map[string]any{"ConfigMap/x data.hotfix": "on"})
+}
+
 func TestANewMaskHidesNoOtherReasonForAWrite(t *testing.T) {
 	t.Parallel()
 	const manifest = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, " + recreatedMetadata + "}, " +

@@ -45,23 +45,27 @@ var builtinDefaults = map[string]string{
 	".spec.volumeMode":                       "Filesystem",
 }
 
-// IsEmptyOrDefault reports whether nobody would miss a field of a live object. It is an empty map or list, or the API
-// server is known to set the same value again. Not all defaults are known, and none of a custom resource.
+// IsEmptyOrDefault reports whether nobody would miss a field of a live object. It is an empty map or list without a
+// meaning, or the API server is known to set the same value again. Not all defaults are known.
 func IsEmptyOrDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
 	value, _ := At(live.Object, path)
-	switch content := value.(type) {
-	case nil:
+	if value == nil {
 		return true
-	case map[string]any:
-		return len(content) == 0
-	case []any:
-		return len(content) == 0
 	}
-
+	// In a custom resource, even an empty map can switch something on, as selfSigned does in an Issuer.
 	name := path[len(path)-1].FieldName
 	if name == nil || !object.IsBuiltin(live.GroupVersionKind().Group) {
 		return false
 	}
+
+	switch content := value.(type) {
+	case map[string]any:
+		// An empty label selector selects everything, and a missing one nothing.
+		return len(content) == 0 && !strings.HasSuffix(strings.ToLower(*name), "selector")
+	case []any:
+		return len(content) == 0
+	}
+
 	// These keys are the user's, even if they are spelled like a field.
 	inUserMap := slices.ContainsFunc(path, func(element fieldpath.PathElement) bool {
 		return element.FieldName != nil && slices.Contains(userMaps, *element.FieldName)

@@ -14,6 +14,8 @@ func TestIsEmptyOrDefault(t *testing.T) {
 		want                         bool
 	}{
 		"an empty map":            {"v1", "/resources", `"resources":{}`, true},
+		"an empty selector":       {"policy/v1", "/spec/selector", `"spec":{"selector":{}}`, false},
+		"an empty custom map":     {"example.com/v1", "/spec/selfSigned", `"spec":{"selfSigned":{}}`, false},
 		"a default":               {"v1", "/livenessProbe/periodSeconds", `"livenessProbe":{"periodSeconds":10}`, true},
 		"another value":           {"v1", "/livenessProbe/periodSeconds", `"livenessProbe":{"periodSeconds":11}`, false},
 		"a custom resource":       {"example.com/v1", "/spec/replicas", `"spec":{"replicas":1}`, false},

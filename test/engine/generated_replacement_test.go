@@ -83,6 +83,9 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 		"a renamed one omits it, too": {
 			template: unlessLogin + "\n" + plainLogin + "{{ end }}\n", newName: "renamed", hidesNames: true,
 		},
+		"it adds an object, and the record is lost": {
+			template: unlessLogin + "\n" + plainLogin + configMap("first") + "\n---\n{{ end }}\n", losesRecord: true, hidesNames: true,
+		},
 		"the chart adds an object once the Secret is gone": {
 			template: unlessLogin + "\n" + plainLogin + configMap("first") + "\n---\n{{ end }}\n", hidesNames: true,
 		},

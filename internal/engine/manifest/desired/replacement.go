@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -50,13 +52,26 @@ func (r *Renderer) allowForDeletion(ctx context.Context, req Request, set Set) (
 	}
 
 	// Other creates adopt objects or resume an installation. Their plans keep the names and the overview.
-	mayReplaceTainted := req.Record != nil && record.IsComplete(req.Record)
-	if req.Release.Replaces != nil || mayReplaceTainted {
+	if req.Release.Replaces != nil || r.mayReplaceTainted(ctx, req, set.Rendered) {
 		set.MayGainObjects = later.addsObjectsTo(set.Rendered)
 		set.MayChangeContent = set.Rendered.addsObjectsTo(later) || later.changesKnownFieldsOf(set.Rendered)
 	}
 	set.Rendered = set.Rendered.NondeterministicSince(later)
 	return set, nil
+}
+
+// mayReplaceTainted reports whether a create finds a component that Terraform deletes first if it is tainted.
+func (r *Renderer) mayReplaceTainted(ctx context.Context, req Request, rendered *Rendered) bool {
+	if req.Record != nil {
+		return record.IsComplete(req.Record)
+	}
+
+	// If the record is lost, only the ownership labels tell that component from objects to adopt.
+	access := r.Inputs.Access
+	return slices.ContainsFunc(rendered.Queries, func(q lookup.Query) bool {
+		found, _ := inputs.Lookup(ctx, access).Ask(q) // The rendering has reported an error of the same lookup.
+		return found != nil && access.OwnerLabels().OwnerOf(&unstructured.Unstructured{Object: found}).Hash == req.Owner.Hash
+	})
 }
 
 // replacedObjects returns the objects of the instance that a create replaces, if Terraform has named it.

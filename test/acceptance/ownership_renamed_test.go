@@ -50,7 +50,7 @@ func TestAccUnfinishedComponentWithADeposedInstance(t *testing.T) {
 	// This one fails before that, so nothing tells the deposed instance from a renamed resource.
 	s.replace("manifests/app.yaml", "first", "second")
 	s.expectSays(s.applySaved(failure), "inconsistent final plan")
-	s.expectSays(s.refused(), "The component already exists")
+	s.expectSays(s.refused(), "The component already exists", "with a deposed object", `set adoption_policy = "Always"`)
 	s.replace("main.tf", createFirst, createFirst+"\n"+`adoption_policy = "Always"`)
 	s.apply()
 	s.expectSame(before)

@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
@@ -151,11 +152,12 @@ func ReadOnly(ctx context.Context, s *session.Access, id component.Identity, rec
 }
 
 // Untried completes the notice of [ReadOnly] with what only the refused dry runs could have told.
-func Untried(s *session.Access, changes []*decide.Change) []Notice {
+func Untried(s *session.Access, p preview.Preview, changes []*decide.Change) []Notice {
 	var recreated, losing, lines []string
 	for _, change := range changes {
 		// Forbidden is set if the API server has refused the dry run, because the user may not write the object.
-		if change.Forbidden != nil && mayBeRecreated(s, change) {
+		// A write that the plan does not announce is due to the reapply interval, which recreates nothing.
+		if change.Forbidden != nil && mayBeRecreated(s, change) && p.AnnouncesWrite(change.Key) {
 			recreated = append(recreated, change.ID.String())
 		}
 		if change.Forbidden != nil && change.MayLoseFields {

@@ -43,24 +43,32 @@ type volumeData struct {
 	password string
 	// isGivenUp says that the user has approved a plan that warned of losing the password, and its Secret is gone.
 	isGivenUp bool
+	// destroyHasWarned says that the plan of a destroy has warned of that. A destroy that finishes it need not repeat that.
+	destroyHasWarned bool
 }
 
 // checkPassword fails if an apply has given the volume another password. before is the one that the Secret had.
-func (h *mishapHistory) checkPassword(before, plan string) {
+func (h *mishapHistory) checkPassword(r userRun, before, plan string) {
 	var claim types.UID
 	if found := h.find(mishapClaim); found != nil {
 		claim = found.GetUID()
 	}
 	now := h.livePassword()
 	hasWarned := slices.ContainsFunc(warningsIn(plan), func(d diagnostic) bool { return d.says("password") })
+	if r.destroys {
+		hasWarned = hasWarned || h.volume.destroyHasWarned
+		h.volume.destroyHasWarned = hasWarned
+	}
 
 	switch {
 	case now == "" && h.find(mishapLogin) != nil:
 		h.Fatalf("the Secret has lost its data:\n%s", plan)
 	case claim == "":
 		h.volume = volumeData{}
-	case claim != h.volume.claim, h.volume.password == "", now == h.volume.password:
+	case claim != h.volume.claim, h.volume.password == "":
 		h.volume = volumeData{claim: claim, password: now}
+	case now == h.volume.password:
+		h.volume.isGivenUp = false
 	case now == "":
 		h.volume.isGivenUp = h.volume.isGivenUp || hasWarned
 	case before == "" && (hasWarned || h.volume.isGivenUp):

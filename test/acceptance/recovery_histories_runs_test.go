@@ -60,9 +60,10 @@ func (h *mishapHistory) run(r userRun) (result runResult) {
 		said, exitCode, wasCut := h.applyPlan(r)
 		result.hasApplied = true
 		result.warnings = append(result.warnings, warningsIn(said)...)
-		h.checkPassword(password, plan)
+		h.checkPassword(r, password, plan)
 		if exitCode == 0 && !h.config.suspend {
 			h.appliedVersion = h.config.version
+			h.volume.destroyHasWarned = false
 		}
 
 		switch {

@@ -32,7 +32,7 @@ func (h *mishapHistory) begin() {
 func (h *mishapHistory) importRelease() {
 	h.helmCLI("helm3", "install web ./chart --disable-openapi-validation")
 	h.awaitDatabase()
-	h.checkPassword("", "")
+	h.checkPassword(userRun{}, "", "")
 	h.importAs(h.config.address, h.place("helm:NAMESPACE/web"))
 }
 

@@ -89,3 +89,16 @@ func TestAnObjectThatWasOnlyLabelledGivesUpTheFieldsOfHelm(t *testing.T) {
 	s.mustApply()
 	s.wantFields(map[string]any{"ConfigMap/settings data": map[string]any{"stays": "a"}})
 }
+
+func TestAnInterruptedTakeoverCanBeReplaced(t *testing.T) {
+	s := interruptedTakeover(t, releasedMaps("app"), "configmaps/app")
+	s.refresh()
+	first := s.planReplacement()
+	// Terraform refuses an entry that says "adopted" before the deletion, and "created" after it.
+	s.compare(true, first.Preview.Planned.CreateOrAdopt[s.place("ConfigMap/NAMESPACE/app")])
+
+	s.deleteUnplanned()
+	s.nextProcess()
+	s.wantConsistent(first, s.mustPlan())
+	s.mustApply()
+}

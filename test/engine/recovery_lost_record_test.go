@@ -267,3 +267,19 @@ func TestAFailedUpdateWithoutTheRecordForgetsNoObject(t *testing.T) {
 	s.mustApply()
 	s.compare(password, s.serverPassword())
 }
+
+func TestASuspendedCreateWithoutTheRecordKeepsThePassword(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).chartStory("c", generatedLogin)
+	s.mustApply()
+	password := s.serverPassword()
+	s.remove(serverRecord)
+	s.prior = nil
+
+	for _, suspend := range []bool{true, false} {
+		s.component.Suspend = suspend
+		_, err := s.apply()
+		s.must(err)
+	}
+	s.compare(password, s.serverPassword())
+}

@@ -43,15 +43,18 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 		return record.Private{}, noSuchComponentError(ctx, e.access, id)
 	}
 
-	private := record.Private{
+	return privateOfLabelled(found, items), nil
+}
+
+// privateOfLabelled returns the private state of a new instance for a component of which only labelled objects are left.
+func privateOfLabelled(found record.Found, items []record.Item) record.Private {
+	return record.Private{
 		Instance:  string(uuid.NewUUID()),
 		ClusterID: found.ClusterID,
 		Owner:     found.Owner.ID,
 		Lost:      true,
+		Inventory: record.PrivateOf(&record.Record{Inventory: items}, found.ClusterID).Inventory,
 	}
-	rec := &record.Record{Inventory: items}
-	private.Inventory = record.PrivateOf(rec, found.ClusterID).Inventory
-	return private, nil
 }
 
 // Components lists the components with a record in a namespace, or in all namespaces if it is empty.

@@ -138,3 +138,18 @@ func TestAnImportOffersNoUninstalledRelease(t *testing.T) {
 	s.wantError(err, "does not exist")
 	s.wantOmits(err.Error(), "helm:")
 }
+
+// Terraform drops private state if the provider dies during an update.
+func TestADestroyNeedsNeitherRecordNorPrivateState(t *testing.T) {
+	s := newHelmRelease(t, "helm3", releasedMaps("app"))
+	s.must(s.upgrade())
+	s.importIt()
+	s.template(releasedMaps("app") + failingLater)
+	_, err := s.apply()
+	s.wantError(err, "Job.batch/NAMESPACE/check")
+	s.remove(serverRecord)
+	s.prior.Private = record.Private{}
+
+	s.must(s.destroyWithoutRecord())
+	s.compare(true, s.live("ConfigMap/app") == nil && s.live(releaseSecret) == nil)
+}

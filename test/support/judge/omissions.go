@@ -117,6 +117,12 @@ func (t *trial) whyUnshown(id ID, object States, path string) Exception {
 	if isDefaulted(object.Before, path) && isDefaulted(object.After, path) {
 		return defaultsFollow
 	}
+	listsOwnAsCreated := func(c *component) bool {
+		return entryCreates.MatchString(c.entryOf(id)) && c.isOwner(mark(object.Before, ownerMark))
+	}
+	if object.survives() && slices.ContainsFunc(t.components, listsOwnAsCreated) && len(t.warnings.titled(titleResumed)) == 0 {
+		return unrecordedIsCreated
+	}
 	return cmp.Or(t.whyEdited(id), t.whyNoObject(id))
 }
 

@@ -15,6 +15,7 @@ func TestOmittedFields(t *testing.T) {
 		"a resumed create lists it":  {symbol: "-/+", warnings: "W: will be resumed\n ~ KEY\n     .a: 1 -> 2"},
 		"a resumed create omits it":  {symbol: "-/+", warnings: "W: will be resumed\n ~ KEY\n     .b: 1 -> 2", finding: omitted},
 		"a successor cannot know it": {symbol: "-/+", changes: `~ "KEY" = "created (1)" -> (known after apply)`},
+		"its value is generated":     {warnings: "W: will be replaced by generated ones\n KEY   .a"},
 		"a warning is about its pod": {warnings: "W: are not expected to start\n KEY", finding: omitted},
 		"a default arrives with it":  {details: "KEY: .a: 1 -> 2", after: providerHasA + "a: 2, b: 3", excused: defaultsFollow},
 	}

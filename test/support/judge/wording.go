@@ -155,9 +155,11 @@ var (
 	countedWords     = regexp.MustCompile(`\b(\d+ (existing |generated )?\w+|has|have|is|are|was|were|its|their|manifests?)\b`)
 	// titleChanges is for the warnings about changes that only the cluster knows.
 	titleChanges = regexp.MustCompile(`adopted by|will lose fields|will get changes that are not in|will differ from|will be resumed$|` +
-		`^The existing component .* will be taken over$|will (patch|restore) \d+ |changes that the plan cannot show$`)
+		`^The existing component .* will be taken over$|will (patch|restore) \d+ |changes that the plan cannot show$|` +
+		`will be replaced by generated ones$`)
 	// titleEdits is for changed and added fields. Only the rows that match removedRow say what the apply removes.
-	titleEdits = regexp.MustCompile(`modified outside Terraform$`)
+	titleEdits   = regexp.MustCompile(`modified outside Terraform$`)
+	titleResumed = regexp.MustCompile(`will be resumed$`)
 	// titleOtherValues is for the warnings that say that a field does not get the value in "details".
 	titleOtherValues = regexp.MustCompile(`will keep (secret )?values|will differ from|will get changes that are not in|` +
 		`will not be updated to match|keys of others|will stay as in the cluster$|will not be downgraded$`)

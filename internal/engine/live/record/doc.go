@@ -49,7 +49,8 @@
 //  1. Terraform plans a replacement as a create. Unless the instance is tainted, that plan gets its private state,
 //     but not as [Baseline.Prior].
 //  2. WasInstalled holds, too, if the component was ready once, or Helm has deployed the release once.
-//  3. The next refresh brings it up to date.
+//  3. The next refresh brings it up to date. If only the provider has died, Terraform drops private state. Should the
+//     record be lost, too, the refresh finds the objects by their label.
 //  4. This record exists only in memory. [Found.StandIn] makes the stand-in, which is never saved: an apply
 //     starts a new record, with a new key. If no object and no marked release is left, the refresh drops the state.
 //  5. The status of a failed or suspended component stays.

@@ -48,6 +48,8 @@ type Situation struct {
 	Drifted bool
 	// HasEdits says that a write would remove fields that people have added.
 	HasEdits bool
+	// MayBeHeldBack says that the object is a CRD from a chart's crds/, whose manifest an earlier apply may have skipped.
+	MayBeHeldBack bool
 	// Respelled says that a variable has changed in a way that the digest misses; see [Change.Respelled].
 	Respelled bool
 	// Failed says that the live object has failed, and that the component is not stopped. FailedJob says that it is
@@ -210,7 +212,9 @@ func updatesByRecreating(s Situation) bool { return s.Policies.Update == compone
 // remove no edits. If the refresh has found an object with edits to be due, the plan lists it, and it counts as drifted.
 func reapplyIntervalPassed(s Situation) bool {
 	wasApplied := s.Recorded != nil && !s.Recorded.LastApplied.IsZero()
-	return wasApplied && !s.HasEdits && IsDueForReapply(s.Policies, s.Now.Sub(s.Recorded.LastApplied))
+	// Nor must it replace a CRD that was held back, once no object needs the dropped field any more.
+	mayChangeContent := s.HasEdits || s.MayBeHeldBack
+	return wasApplied && !mayChangeContent && IsDueForReapply(s.Policies, s.Now.Sub(s.Recorded.LastApplied))
 }
 
 // IsDueForReapply reports whether an object was applied longer ago than its reapply interval. The interval never

@@ -33,9 +33,10 @@ func (c ComponentFacts) Situation(
 		UnlessExists: change.UnlessExists,
 		Recorded:     change.Recorded,
 		// A missing object also differs from the state, but Ownership already says that it is absent.
-		Drifted:   change.Drifted && change.Live != nil,
-		Respelled: change.Respelled,
-		Leftover:  change.Leftover,
+		Drifted:       change.Drifted && change.Live != nil,
+		Respelled:     change.Respelled,
+		Leftover:      change.Leftover,
+		MayBeHeldBack: change.Origin.Folder == object.ChartCRDs,
 		// Failed can make a Job run again. A stopped component must not do that, because the Job may need its pods.
 		Failed: !c.Stopped && diagnosis.HasFailed(change.Live),
 		Now:    access.Now(),

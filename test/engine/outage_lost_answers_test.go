@@ -109,7 +109,11 @@ func TestCreateThatIsInterruptedInItsLastWriteSucceeds(t *testing.T) {
 		if err != nil {
 			return nil, err
 		}
-		if sent, _ := io.ReadAll(body); !strings.Contains(string(sent), `/phase":"Ready"`) {
+		sent, err := io.ReadAll(body)
+		if err != nil {
+			return nil, err
+		}
+		if !strings.Contains(string(sent), `/phase":"Ready"`) {
 			return resp, nil
 		}
 		interrupt()

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
 // lookedUpLogin is a Secret whose password the chart reads back, as that of Grafana does.
@@ -18,42 +17,6 @@ data:
   password: {{ if $login }}{{ $login.data.password }}{{ else }}{{ randAlphaNum 16 | b64enc }}{{ end }}
 ---
 `
-
-// planReplacement is the plan of the create that replaces the component. The story's component may have a new name.
-func (s *story) planReplacement() *plan.Plan {
-	s.Helper()
-	s.nextProcess()
-	planned, err := s.engine.Plan(s.Context(), s.component, nil, plan.Options{Replaces: &s.prior.Private})
-	s.must(err)
-	return planned
-}
-
-// wantConsistent fails where Terraform would refuse the second plan of a replacement.
-func (s *story) wantConsistent(first, second *plan.Plan) {
-	s.Helper()
-	before := first.Preview.Planned
-	after := second.Preview.Planned
-	if !before.UnknownNames {
-		s.compare(false, after.UnknownNames)
-		s.wantRepeated(before, after)
-		for key := range after.UnknownContent {
-			if !before.UnknownContent[key] {
-				s.Errorf("%s was known, and is unknown now", key)
-			}
-		}
-	}
-
-	for _, describe := range []func(*plan.Plan) (string, bool){
-		func(p *plan.Plan) (string, bool) { return p.Preview.Overview() },
-		func(p *plan.Plan) (string, bool) { return p.Preview.Details(true) },
-	} {
-		if approved, known := describe(first); known {
-			repeated, stillKnown := describe(second)
-			s.compare(true, stillKnown)
-			s.compare(approved, repeated)
-		}
-	}
-}
 
 func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 	t.Parallel()

@@ -4,14 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 )
 
-const (
-	serverRecord = "Secret/component.c"
-	serverRole   = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: NAMESPACE}}"
-)
+const serverRole = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: NAMESPACE}}"
 
 // serverLabels select the objects of a [serverChart], but not its record.
 var serverLabels = labels.Set{"app": "server"}
@@ -78,20 +74,6 @@ func (c serverChart) template() string {
 func (r *rig) serverStory(chart serverChart) *story {
 	r.leaves(r.parse(serverRole)[0])
 	return r.chartStory("c", chart.template())
-}
-
-func (r *rig) serverPassword() string { return fmt.Sprint(r.field("Secret/login", "data.password")) }
-
-// loseObjects deletes objects with their pods, and waits until they are gone.
-func (r *rig) loseObjects(ids ...string) {
-	r.Helper()
-	for _, id := range ids {
-		obj := r.named(id)
-		r.must(r.client(obj).Delete(r.Context(), obj.GetName(), metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationBackground)}))
-	}
-	for _, id := range ids {
-		r.eventually(id+" is gone", func() bool { return r.live(id) == nil })
-	}
 }
 
 func (r *rig) loseNamespace() {

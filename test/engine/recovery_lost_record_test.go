@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"net/http"
 	"strings"
 	"testing"
 
@@ -13,36 +12,6 @@ import (
 )
 
 const backupSecret = "Secret/backup.c"
-
-// plannedDeletion is the plan of a destroy, for a state that has the arguments of the story's component.
-func (s *story) plannedDeletion() engine.Deletion {
-	s.Helper()
-	s.refresh()
-	if s.prior == nil {
-		s.Fatal("the refresh has dropped the component")
-	}
-	s.prior.AdditionalManagedTypes = s.component.AdditionalManagedTypes
-	s.prior.Dependencies = s.component.DependencyNames()
-	return engine.Deletion{
-		Identity:       s.identity(),
-		Prior:          *s.prior,
-		Timeout:        patience,
-		SkipSafeguards: s.component.SkipSafeguards,
-		Approved:       s.planDelete(),
-	}
-}
-
-// destroyWithoutRecord destroys a component whose record is lost, and checks that this stores no other.
-func (s *story) destroyWithoutRecord() error {
-	s.Helper()
-	deletion := s.plannedDeletion()
-	s.wire.clear()
-	_, err := s.runDeletion(s.Context(), deletion)
-	s.compare([]string(nil), s.wire.all(func(q request) bool {
-		return q.writes() && q.method == http.MethodPost && strings.HasSuffix(q.path, "/secrets")
-	}))
-	return err
-}
 
 func TestDependentsStopADestroyWithoutTheRecord(t *testing.T) {
 	t.Parallel()

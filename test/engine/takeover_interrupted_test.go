@@ -6,14 +6,6 @@ import (
 	"testing"
 )
 
-const keptLogin = `
----
-apiVersion: v1
-kind: Secret
-metadata: {name: login, annotations: {helm.sh/resource-policy: keep}}
-data: {password: "{{ randAlphaNum 16 | b64enc }}"}
-`
-
 // patchOf is like [writesTo], but does not hold for a create, such as that of the record.
 func patchOf(name string) func(request) bool {
 	return func(q request) bool { return q.method == http.MethodPatch && writesTo(name)(q) }

@@ -7,8 +7,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-const generatedLogin = "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: '{{ randAlphaNum 16 }}'}}\n"
-
 func TestTakeoverThatWasUndoneBeginsAgain(t *testing.T) {
 	t.Parallel()
 	for name, forgotten := range map[string]bool{"with a new import": true, "with the former state": false} {

@@ -309,10 +309,12 @@ func TestAVariableThatMayStayTheSameLeavesRemovedEditsOpen(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).story("c", withReconcilePolicy("on-object-or-component-change", configMap("x")))
 	s.component.PostBuild = &component.PostBuild{Substitute: map[string]string{"host": "a"}}
+	s.component.Inputs = map[string]any{"post_build": map[string]any{"substitute": map[string]any{"host": "a"}}}
 	s.mustApply()
 	s.edit("ConfigMap/x", `{"data": {"hotfix": "on"}}`)
 
 	s.component.PostBuild = &component.PostBuild{}
+	s.component.Inputs = nil
 	s.component.Unresolved = []string{"host"}
 	details, known := s.mustPlan().Preview.Details(false)
 

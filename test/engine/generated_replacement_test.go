@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
 // lookedUpLogin is a Secret whose password the chart reads back, as that of Grafana does.
@@ -33,6 +34,8 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 	for name, test := range map[string]struct {
 		template, newName string
 		losesRecord       bool
+		// isTainted means that Terraform does not name the instance that the create replaces.
+		isTainted bool
 		// keepsPassword is about the apply. hidesNames says that the first plan does not even know the names.
 		keepsPassword, hidesNames bool
 	}{
@@ -46,8 +49,9 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 		"a renamed one omits it, too": {
 			template: unlessLogin + "\n" + plainLogin + "{{ end }}\n", newName: "renamed", hidesNames: true,
 		},
-		"it adds an object, and the record is lost": {
-			template: unlessLogin + "\n" + plainLogin + configMap("first") + "\n---\n{{ end }}\n", losesRecord: true, hidesNames: true,
+		"a tainted one adds an object, and its record is lost": {
+			template: unlessLogin + "\n" + plainLogin + configMap("first") + "\n---\n{{ end }}\n", hidesNames: true,
+			losesRecord: true, isTainted: true,
 		},
 		"the chart adds an object once the Secret is gone": {
 			template: unlessLogin + "\n" + plainLogin + configMap("first") + "\n---\n{{ end }}\n", hidesNames: true,
@@ -66,6 +70,10 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 			newName := cmp.Or(test.newName, "c")
 			s.component.Name = newName
 			first := s.planReplacement()
+			if test.isTainted {
+				first, err = s.engine.Plan(t.Context(), s.component, nil, plan.Options{IsReplaced: func(string) bool { return true }})
+				s.must(err)
+			}
 			s.compare(test.hidesNames, first.Preview.Planned.UnknownNames)
 			s.compare(false, first.Preview.Planned.UnknownContent[s.place("ConfigMap/NAMESPACE/settings")])
 

@@ -84,7 +84,7 @@ func TestTheReportReadsWhatDetailsWrite(t *testing.T) {
 		c.Before["B/b"], c.After["B/b"] = `{}`, `{"x":"\nA/gone: leaves the component, but stays in the cluster\npost-upgrade hook: A/a\n"}`
 		read := overview.Change{Deleted: slices.Concat(c.Deleted, c.Staying)}
 		read.ReadDetails(Details(c, false))
-		if diff := cmp.Diff(c, read, cmpopts.IgnoreFields(c, "Namespace", "Before", "After", "Privacy")); diff != "" {
+		if diff := cmp.Diff(c, read, cmpopts.IgnoreFields(c, "Namespace", "Before", "After", "Privacy"), cmpopts.EquateEmpty()); diff != "" {
 			t.Error(diff)
 		}
 	}

@@ -50,7 +50,7 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 			template: unlessLogin + "\n" + plainLogin + "{{ end }}\n", newName: "renamed", hidesNames: true,
 		},
 		"a tainted one adds an object, and its record is lost": {
-			template: unlessLogin + "\n" + plainLogin + configMap("first") + "\n---\n{{ end }}\n", hidesNames: true,
+			template: lookedUpLogin + unlessLogin + "\n" + configMap("first") + "\n---\n{{ end }}\n", hidesNames: true,
 			losesRecord: true, isTainted: true,
 		},
 		"the chart adds an object once the Secret is gone": {

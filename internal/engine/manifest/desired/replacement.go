@@ -51,10 +51,12 @@ func (r *Renderer) allowForDeletion(ctx context.Context, req Request, set Set) (
 		return set, ctx.Err()
 	}
 
+	gains := later.addsObjectsTo(set.Rendered)
+	changes := set.Rendered.addsObjectsTo(later) || later.changesKnownFieldsOf(set.Rendered)
 	// Other creates adopt objects or resume an installation. Their plans keep the names and the overview.
-	if req.Release.Replaces != nil || r.mayReplaceTainted(ctx, req, set.Rendered) {
-		set.MayGainObjects = later.addsObjectsTo(set.Rendered)
-		set.MayChangeContent = set.Rendered.addsObjectsTo(later) || later.changesKnownFieldsOf(set.Rendered)
+	if (gains || changes) && (req.Release.Replaces != nil || r.mayReplaceTainted(ctx, req, set.Rendered)) {
+		set.MayGainObjects = gains
+		set.MayChangeContent = changes
 	}
 	set.Rendered = set.Rendered.NondeterministicSince(later)
 	return set, nil
@@ -68,8 +70,14 @@ func (r *Renderer) mayReplaceTainted(ctx context.Context, req Request, rendered 
 
 	// If the record is lost, only the ownership labels tell that component from objects to adopt.
 	access := r.Inputs.Access
-	return slices.ContainsFunc(rendered.Queries, func(q lookup.Query) bool {
-		found, _ := inputs.Lookup(ctx, access).Ask(q) // The rendering has reported an error of the same lookup.
+	return slices.ContainsFunc(rendered.Wants, func(want *component.Want) bool {
+		// The checks of the plan read the object again, and report an error.
+		found, _ := inputs.Lookup(ctx, access).Ask(lookup.Query{
+			APIVersion: want.Object.GetAPIVersion(),
+			Kind:       want.ID.Kind,
+			Namespace:  namespaceOf(req.Component, want),
+			Name:       want.ID.Name,
+		})
 		return found != nil && access.OwnerLabels().OwnerOf(&unstructured.Unstructured{Object: found}).Hash == req.Owner.Hash
 	})
 }

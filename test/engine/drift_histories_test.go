@@ -76,6 +76,8 @@ func TestEmptyPlansAreTrueAndPlansSettle(t *testing.T) {
 			t.Parallel()
 			h := driftHistory{story: newRig(t).blobStory("{}"), random: rand.New(rand.NewPCG(seed, 0))} // it has to be repeatable
 			h.component.IgnoreFields = component.FieldPaths{"ConfigMap/*/x": {"/data/ignored"}}
+			// The interval would also write back what a controller has respelled, which is no drift and has no entry.
+			h.withinReapplyInterval()
 			for turn := 0; turn < 12 && !t.Failed(); turn++ {
 				h.play(turn)
 			}

@@ -17,6 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // panickingServer has no framework behind it, so that each request meets a nil pointer.
@@ -43,6 +44,13 @@ func TestEachRequestAnswersAPanicWithAnError(t *testing.T) {
 				t.Errorf("the response of %s lacks %q: %s", method.Name, want, text)
 			}
 		}
+	}
+}
+
+func TestTheStoriesKnowTheTitleOfAPanic(t *testing.T) {
+	t.Parallel()
+	if diff := cmp.Diff(fault.BugTitle, tfcli.BugTitle); diff != "" {
+		t.Error(diff)
 	}
 }
 

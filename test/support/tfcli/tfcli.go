@@ -16,8 +16,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
 // A Dir is a working directory of the CLI: it holds a configuration, and later its state.
@@ -181,6 +179,10 @@ func (d *Dir) RunInterrupted(ctx context.Context, args ...string) (Result, error
 // interruptTime is how long a command that was interrupted may take to end.
 const interruptTime = time.Minute
 
+// BugTitle is the title of the provider's error for a panic. It is a copy, because other modules import this package
+// without the libraries of the engine.
+const BugTitle = "The provider has a bug"
+
 func (d *Dir) run(cmd *exec.Cmd) (Result, error) {
 	// The path has to be short, because the socket of the provider is in it.
 	temporary, err := os.MkdirTemp("", "run")
@@ -208,7 +210,7 @@ func (d *Dir) run(cmd *exec.Cmd) (Result, error) {
 	result := Result{Stdout: stdout.String(), Stderr: stderr.String(), ExitCode: cmd.ProcessState.ExitCode()}
 	ended(result)
 	// A test that expects the command to fail would take a panic of the provider for that failure.
-	if output := result.Stdout + result.Stderr; strings.Contains(output, fault.BugTitle) {
+	if output := result.Stdout + result.Stderr; strings.Contains(output, BugTitle) {
 		return result, fmt.Errorf("the provider has panicked:\n%s", output)
 	}
 	if _, ok := errors.AsType[*exec.ExitError](err); ok {

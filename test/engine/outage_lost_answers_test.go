@@ -103,7 +103,7 @@ func TestCreateThatIsInterruptedInItsLastWriteSucceeds(t *testing.T) {
 	r.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
 		savesRecord := req.Method == http.MethodPut && strings.HasSuffix(req.URL.Path, "/secrets/component.c")
 		if !savesRecord || ctx.Err() != nil {
-			return resp, nil
+			return resp, nil //nolint:nilerr // After the interruption, requests pass unchanged.
 		}
 		body, err := req.GetBody()
 		if err != nil {

@@ -20,7 +20,6 @@ func TestAccPlansAreTrueInRandomHistories(t *testing.T) {
 	for _, seed := range testneed.Seeds(60, 1, 2, 3) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			h := planHistory{story: newStory(t, "pasts"), random: rand.New(rand.NewPCG(seed, 0))}
-			h.afterReapplyInterval()
 			h.begin(seed)
 			for step := 1; step <= 3 && !t.Failed(); step++ {
 				for range 1 + h.random.IntN(3) {

@@ -8,13 +8,12 @@ import (
 // The judge checks that the saved plan names each hotfix that the apply removes, and the restart that follows.
 func TestAccJudgedHotfixes(t *testing.T) {
 	s := newStory(t, "hotfixes")
-	s.afterReapplyInterval()
 	workload := func(name, interval string) string {
 		metadata := "{name: " + name + ", annotations: {terraform-provider-component/reapply-interval: " + interval + "}}, spec: {replicas: 1, "
 		return strings.Replace(workloadWith(name, ""), "{name: "+name+"}, spec: {", metadata, 1) + "---"
 	}
 	s.file("manifests/scaled.yaml", workload("updated", "24h")+workload("ignored", "24h"))
-	// The ConfigMap has the default interval.
+	// The ConfigMap has the interval of all stories.
 	s.file("manifests/unchanged.yaml", workload("due", "1ns")+settingsWith("region: eu"))
 	s.component(`ignore_fields = { "Deployment.apps/NAMESPACE/ignored" = ["/spec/template/spec/containers/0/env"] }`)
 	s.terraform(0, approved...)

@@ -62,7 +62,6 @@ type mishapHistory struct {
 
 func newMishapHistory(t *testing.T, drawn plot, details plotDetails) *mishapHistory {
 	h := &mishapHistory{story: newStory(t, "mishap"), plot: drawn, details: details}
-	h.afterReapplyInterval()
 	h.Logf("%+v", details)
 
 	separateMachines := h.dir

@@ -107,6 +107,10 @@ func (w *world) make(ctx context.Context, kubeconfig string) error {
 	if err := w.ownCache(); err != nil {
 		return err
 	}
+	// Real applies are hours apart. The variable also reaches a provider that runs in this process.
+	if err := os.Setenv(session.ReapplyVariable, "1"); err != nil {
+		return err
+	}
 	w.cluster, err = live.Connect(kubeconfig)
 	if err != nil {
 		return err
@@ -160,8 +164,8 @@ type story struct {
 	data        *dataPromise
 	plans       *planPromise
 	setting     setting
-	// isAfterInterval is set by afterReapplyInterval.
-	isAfterInterval bool
+	// isWithinInterval is set by withinReapplyInterval.
+	isWithinInterval bool
 }
 
 // lastPlan is what Terraform planned last for the configuration in a folder. It is empty
@@ -223,10 +227,11 @@ func (s *story) useCLI(program string) {
 // onOneMachine lets all further commands share their home, for what needs a hint or a cache.
 func (s *story) onOneMachine() { s.dir = s.dir.OnOneMachine() }
 
-// afterReapplyInterval lets the default reapply interval pass before each further command. Real applies are hours apart.
-func (s *story) afterReapplyInterval() {
-	s.dir = s.dir.With(session.ReapplyVariable + "=1")
-	s.isAfterInterval = true
+// withinReapplyInterval gives all further commands the real default of reapply_interval, so that they write no
+// object for that reason.
+func (s *story) withinReapplyInterval() {
+	s.dir = s.dir.With(session.ReapplyVariable + "=")
+	s.isWithinInterval = true
 }
 
 // openAudit begins the check that an apply writes what "changes" announces. A write that only the reapply interval
@@ -234,7 +239,7 @@ func (s *story) afterReapplyInterval() {
 func (s *story) openAudit() *testcluster.Audit {
 	s.Helper()
 	audit := testcluster.OpenAudit(s.T, s.kubeconfig)
-	audit.MayReapply = func(string) bool { return s.isAfterInterval }
+	audit.MayReapply = func(string) bool { return !s.isWithinInterval }
 	return audit
 }
 

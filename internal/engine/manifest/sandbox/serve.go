@@ -30,7 +30,7 @@ func init() {
 	}
 
 	// Keep the real output for the messages, because confine replaces os.Stdout.
-	output := os.Stdout
+	output := coveredOutput(os.Stdout)
 	confine(memory)
 
 	// The main goroutine is bound to its thread while packages are initialised, so another one does the work. This

@@ -48,6 +48,8 @@ type Situation struct {
 	Drifted bool
 	// HasEdits says that a write would remove fields that people have added.
 	HasEdits bool
+	// HasFieldsOfHelm says that a write would complete a takeover, and remove what only Helm's manifest had.
+	HasFieldsOfHelm bool
 	// MayBeHeldBack says that the object is a CRD from a chart's crds/, whose manifest an earlier apply may have skipped.
 	MayBeHeldBack bool
 	// Respelled says that a variable has changed in a way that the digest misses; see [Change.Respelled].
@@ -213,7 +215,7 @@ func updatesByRecreating(s Situation) bool { return s.Policies.Update == compone
 func reapplyIntervalPassed(s Situation) bool {
 	wasApplied := s.Recorded != nil && !s.Recorded.LastApplied.IsZero()
 	// Nor must it replace a CRD that was held back, once no object needs the dropped field any more.
-	mayChangeContent := s.HasEdits || s.MayBeHeldBack
+	mayChangeContent := s.HasEdits || s.HasFieldsOfHelm || s.MayBeHeldBack
 	return wasApplied && !mayChangeContent && IsDueForReapply(s.Policies, s.Now.Sub(s.Recorded.LastApplied))
 }
 

@@ -86,6 +86,15 @@ func TestRemovedEdits(t *testing.T) {
 	}
 }
 
+func TestTheClockAloneCompletesNoTakeover(t *testing.T) {
+	s := unchanged()
+	s.Recorded.LastApplied = s.Now.Add(-3 * time.Hour)
+	s.HasFieldsOfHelm = true
+	if got := On(s); got != Keep {
+		t.Errorf("an object with fields of Helm gets %s", got)
+	}
+}
+
 func TestTheClockAloneRemovesNoEdits(t *testing.T) {
 	s := unchanged()
 	s.Recorded.LastApplied = s.Now.Add(-3 * time.Hour)

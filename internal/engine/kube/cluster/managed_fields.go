@@ -215,7 +215,8 @@ func below(set *fieldpath.Set, path fieldpath.Path) *fieldpath.Set {
 
 // mustStay reports whether a field must stay with its manager. Finalizers and owner
 // references bind other controllers, removing the annotation of `kubectl rollout restart` would
-// restart all pods, and a CA bundle is injected by whoever signs for the webhook.
+// restart all pods, and a CA bundle is injected by whoever signs for the webhook. In a custom resource without the
+// subresource, an update could also remove a status that somebody has set, which no plan shows.
 func mustStay(path fieldpath.Path) bool {
 	inMetadata := len(path) > 1 && isField(path[0], "metadata")
 	if inMetadata && (isField(path[1], "finalizers") || isField(path[1], "ownerReferences")) {
@@ -223,7 +224,7 @@ func mustStay(path fieldpath.Path) bool {
 	}
 
 	last := path[len(path)-1]
-	return isField(last, "caBundle") || isField(last, object.RestartedAtAnnotation)
+	return isField(path[0], "status") || isField(last, "caBundle") || isField(last, object.RestartedAtAnnotation)
 }
 
 // IsMetadataOrStatus reports whether a field belongs to the metadata or the status, which the API server

@@ -1,6 +1,8 @@
 package check
 
 import (
+	"slices"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -70,6 +72,7 @@ func (c ComponentFacts) Situation(
 
 		added := drift.AddedByHand(access, c.HashKey(), change.Recorded, change.Live)
 		s.HasEdits = len(decide.RemovedEdits(change.Want, added, c.HashKey())) > 0
+		s.HasFieldsOfHelm = slices.ContainsFunc(change.Live.GetManagedFields(), access.Managers().IsEmbeddedHelm)
 
 		s.DisownedForSuccessor = access.OwnerLabels().IsDisowned(change.Live)
 		s.Terminating = change.Live.GetDeletionTimestamp() != nil

@@ -85,6 +85,13 @@ func (h *mishapHistory) adviceOfError(d diagnostic) advice {
 			h.run(userRun{target: clientAddress})
 		}}
 
+	case d.says("apply skip_delete_hooks = true first") && d.says(`serviceaccount "setup" not found`):
+		// A failed destroy has deleted the install hook, and an upgrade does not create it again.
+		return advice{"skip the delete hooks", func() {
+			h.config.skipsDeleteHooks = true
+			h.run(userRun{})
+		}}
+
 	case d.says("without -replace"):
 		return advice{"apply without -replace", func() {
 			if d.says("run terraform untaint first") {

@@ -109,7 +109,8 @@ type mishapConfig struct {
 	// suspend and stopped hold for both components.
 	suspend, stopped bool
 	// independent takes the dependency from the client.
-	independent bool
+	independent      bool
+	skipsDeleteHooks bool
 }
 
 // setUp writes the chart, and creates the namespaces.
@@ -139,6 +140,9 @@ func (h *mishapHistory) writeConfig() {
 	}
 	if c.stopped {
 		common += "\n  stopped = true"
+	}
+	if c.skipsDeleteHooks {
+		common += "\n  skip_delete_hooks = true"
 	}
 	onNotReady, dependency, moved := "error", c.address+".id", ""
 	if h.plot.rollback {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
@@ -118,12 +119,32 @@ func (t *trial) whyUnshown(id ID, object States, path string) Exception {
 		return defaultsFollow
 	}
 	listsOwnAsCreated := func(c *component) bool {
-		return entryCreates.MatchString(c.entryOf(id)) && c.isOwner(mark(object.Before, ownerMark))
+		if !entryCreates.MatchString(c.entryOf(id)) || !c.isOwner(mark(object.Before, ownerMark)) {
+			return false
+		}
+		// A resumed create has the manifests of what the unfinished one has written.
+		return len(t.warnings.titled(titleResumed)) == 0 || t.predatesRecord(c, object.Before)
 	}
-	if object.survives() && slices.ContainsFunc(t.components, listsOwnAsCreated) && len(t.warnings.titled(titleResumed)) == 0 {
+	if object.survives() && slices.ContainsFunc(t.components, listsOwnAsCreated) {
 		return unrecordedIsCreated
 	}
 	return cmp.Or(t.whyEdited(id), t.whyNoObject(id))
+}
+
+// predatesRecord reports whether the last write of an object was before the creation of a component's record, as when
+// a cluster-scoped object has outlived the namespace of an earlier installation.
+func (t *trial) predatesRecord(c *component, object *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(c.names, func(name string) bool {
+		record, _ := t.read(recordOf(name))
+		if record.Before == nil {
+			return false
+		}
+		created := record.Before.GetCreationTimestamp()
+		writes := object.GetManagedFields()
+		return len(writes) > 0 && !slices.ContainsFunc(writes, func(write metav1.ManagedFieldsEntry) bool {
+			return !write.Time.Before(&created)
+		})
+	})
 }
 
 // isDefaulted reports whether a field is absent, or nobody has set it.

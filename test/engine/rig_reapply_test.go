@@ -26,7 +26,7 @@ func (s *story) withinReapplyInterval() *story {
 func (s *story) reappliedAsItWas(planned *plan.Plan) func(key string) bool {
 	before := map[string]*unstructured.Unstructured{}
 	for _, change := range planned.Checked.Changes {
-		writes := change.Action == decide.Update || change.Action == decide.Patch
+		writes := change.Action() == decide.Update || change.Action() == decide.Patch
 		if writes && change.Live != nil && change.Policies.ReapplyInterval == passedInterval {
 			before[change.Key] = change.Live.DeepCopy()
 		}

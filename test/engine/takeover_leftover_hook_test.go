@@ -80,7 +80,7 @@ func TestHookDeletesNothingButALeftoverHook(t *testing.T) {
 			t.Parallel()
 			s := newRig(t).chartStory("c", c.template)
 			c.prepare(s)
-			s.compare(decide.Adopt, s.mustPlan().Checked.Changes[0].Action)
+			s.compare(decide.Adopt, s.mustPlan().Checked.Changes[0].Action())
 		})
 	}
 }

@@ -39,7 +39,7 @@ func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
 	}
 	for _, change := range deleted {
 		// The apply does not create an unchanged workload again if, for example, its PVCs have gone with it.
-		if isFinal && change.Action == decide.Keep {
+		if isFinal && change.Action() == decide.Keep {
 			lines = append(lines,
 				fmt.Sprintf(" %s   no longer exists. Check its data before the next apply creates it.", change.ID))
 		}

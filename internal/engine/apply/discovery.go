@@ -27,7 +27,7 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 	var written, former []object.Manifest
 	for _, change := range r.plan.Checked.Changes {
 		// The apply has not written the manifest of such an object, or has written only a part.
-		lacksManifest := change.Action == decide.Keep || change.KeepsContent() || change.IsPatch()
+		lacksManifest := change.Action() == decide.Keep || change.KeepsContent() || change.IsPatch()
 		isDeletedAgain := change.Policies.PurgeOrder != nil
 		if lacksManifest || isDeletedAgain {
 			continue

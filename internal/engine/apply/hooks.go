@@ -30,15 +30,15 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 			continue
 		}
 
+		// rest is what remains to do after the steps so far.
+		rest := *planned
 		// isAmongSteps says whether one of the steps is the planned object itself, and not only a hook with its ID.
-		action := planned.Action
 		isAmongSteps := false
 		for _, hook := range hooks.Steps {
 			if hook.Key != planned.Key {
 				continue
 			}
 
-			step := *planned
 			want := *planned.Want
 			if hook.IsHookWithSharedID() {
 				// A chart can have a hook with the kind and name of another object. That hook has a manifest of its
@@ -52,19 +52,9 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 				stamper.Stamp(hook.Want), runNameOf(planned, hook.Event), p.Preview.Planned.Revision)
 			want.Policies.ApplyOrder = hook.Policies.ApplyOrder
 
-			step.Want = &want
-			step.Event = hook.Event
 			// A step that an earlier attempt has finished is not due.
-			step.Rerun = hooks.IsDue(hook)
-			step.Action = action
-			// The plan sets Drifted if the object in the state differs from the planned one. That must not repeat a
-			// hook that an earlier attempt has already started.
-			step.Drifted = false
-
-			if step.Rerun && action == decide.Adopt {
-				action = decide.Update // This step adopts the object, so the later ones update it.
-			}
-			changes = append(changes, &step)
+			isDue := hooks.IsDue(hook)
+			changes = append(changes, rest.SplitOffHookStep(&want, hook.Event, isDue))
 			isAmongSteps = isAmongSteps || !hook.IsHookWithSharedID()
 		}
 
@@ -72,8 +62,6 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 		// apply. Or it is a regular object that shares its ID with a pre- hook. Only the latter keeps Rerun, so that
 		// the apply reads it again after that hook has changed or deleted it.
 		if !isAmongSteps {
-			rest := *planned
-			rest.Action = action
 			rest.Rerun = planned.Rerun && planned.Hook == nil
 			changes = append(changes, &rest)
 		}
@@ -85,7 +73,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 // its events, so its post-install step must not replace what its pre-install step has adopted.
 func runNameOf(hook *decide.Change, event string) string {
 	adoptedEarlier := hook.Recorded != nil && hook.Recorded.Adopted
-	if hook.IsInstallTask() && (hook.Action == decide.Adopt || adoptedEarlier) {
+	if hook.IsInstallTask() && (hook.Action() == decide.Adopt || adoptedEarlier) {
 		return "adopted"
 	}
 	return event

@@ -14,7 +14,7 @@ import (
 // component leaves its unchanged objects unread, because their type may need the stopped pods.
 func (r *rollout) readAndDecide(ctx context.Context, changes []*decide.Change) error {
 	changes = slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
-		return r.component.Stopped && (change.Action == decide.Keep || change.Action == decide.Await)
+		return r.component.Stopped && (change.Action() == decide.Keep || change.Action() == decide.Await)
 	})
 
 	// The read of a custom resource has to wait until its CRD or APIService serves the kind.

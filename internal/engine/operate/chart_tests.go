@@ -261,7 +261,7 @@ func (r *testRun) await(ctx context.Context, test *component.Want) error {
 		Budget:    r.budget,
 	}
 	// The object has no ownership labels, so it is awaited like one of somebody else.
-	target, _ := waiter.Target(ctx, &decide.Change{Want: test, Action: decide.Await}, test.Object)
+	target, _ := waiter.Target(ctx, decide.Awaiting(test), test.Object)
 	err := waiter.Await(ctx, []*wait.Target{target}, wait.Options{})
 	if ctx.Err() != nil {
 		return ctx.Err()

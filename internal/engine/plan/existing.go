@@ -17,10 +17,10 @@ func (p *Plan) FindsNoObject() bool {
 	}
 
 	return !slices.ContainsFunc(p.Checked.Changes, func(change *decide.Change) bool {
-		exists := change.Live != nil && change.SharedWith == ""
+		exists := change.Live != nil && change.SharedWith() == ""
 		// CreateOrAdopt means that only the apply finds out whether the object exists, as without permission to read
 		// it.
-		cannotTell := change.CreateOrAdopt || change.Unreadable
+		cannotTell := change.CreateOrAdopt || change.IsUnreadable()
 		return exists || cannotTell
 	})
 }

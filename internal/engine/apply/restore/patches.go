@@ -30,7 +30,7 @@ func (b *Backup) savePatch(
 ) error {
 	before := backup.Record.Find(change.ID)
 	// The patch of an object that cannot be read yet is saved later, by Extend.
-	patchesNow := change.Action == decide.Patch && !change.Unreadable
+	patchesNow := change.Action() == decide.Patch && !change.IsUnreadable()
 	// Undo takes back a patch, so the record has one for each patched object.
 	wasPatched := before != nil && before.Undo != nil
 	// A saved patch is never replaced, because a killed run may have changed the object since.
@@ -96,7 +96,8 @@ func (r *Rollback) restorePatches(ctx context.Context) error {
 		want.Policies.StatusHints.ReadyWhen = item.ReadyWhen
 		want.Policies.StatusHints.FailedWhen = item.FailedWhen
 
-		o := &formerObject{change: &decide.Change{Want: want, Action: decide.Patch}}
+		o := &formerObject{change: &decide.Change{Want: want}}
+		o.change.PatchUnseen()
 		o.live, err = r.Writer.Patch(ctx, o.change, content, r.Ledger)
 		if err != nil {
 			return err

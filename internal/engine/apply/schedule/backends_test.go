@@ -20,11 +20,13 @@ func changesIn(t *testing.T, manifests []string) []*decide.Change {
 	for _, manifest := range found {
 		id := object.IDOf(manifest.Object)
 		change := &decide.Change{
-			Want:       &component.Want{ID: id, Object: manifest.Object, Managed: id.Name == "instance", Stopped: id.Name == "stopped"},
-			Unreadable: id.Name == "unread",
+			Want: &component.Want{ID: id, Object: manifest.Object, Managed: id.Name == "instance", Stopped: id.Name == "stopped"},
+		}
+		if id.Name == "unread" {
+			change.DecideFromRecord()
 		}
 		if id.Name == "awaited" {
-			change.Action = decide.Await
+			change = decide.Assuming(decide.Await, *change)
 		}
 		changes = append(changes, change)
 	}

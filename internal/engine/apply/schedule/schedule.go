@@ -281,4 +281,4 @@ func (b *builder) addBatches(batches [][]*decide.Change) {
 
 // isUnreadable reports whether the plan could not read an object, for example because the conversion
 // webhook of its kind was down. The apply has to read it before it can decide what to do.
-func isUnreadable(change *decide.Change) bool { return change.Unreadable }
+func isUnreadable(change *decide.Change) bool { return change.IsUnreadable() }

@@ -121,7 +121,7 @@ func nodesOf(changes []*decide.Change) []order.Node {
 // ComesLate reports whether an object is written after the workloads of its wave, because its type may need them.
 // That holds for a custom resource whose type the component itself provides. It also holds for an object that the
 // plan could not read, as when its conversion webhook was down.
-func ComesLate(change *decide.Change) bool { return change.Managed || change.Unreadable }
+func ComesLate(change *decide.Change) bool { return change.Managed || change.IsUnreadable() }
 
 // IsWebhook reports whether an object is the configuration of admission webhooks, which can refuse the writes of
 // others. Only these kinds have the last rank.

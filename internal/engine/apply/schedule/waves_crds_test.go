@@ -17,7 +17,7 @@ func TestAnInstanceIsWrittenAfterItsDelayedCRD(t *testing.T) {
 		obj := &unstructured.Unstructured{Object: map[string]any{"spec": spec}}
 		obj.SetGroupVersionKind(id.GroupKind().WithVersion("v1"))
 		want := &component.Want{ID: id, Object: obj, Policies: component.Policies{DependsOn: dependsOn}}
-		return &decide.Change{Want: want, Action: decide.Create}
+		return decide.Assuming(decide.Create, decide.Change{Want: want})
 	}
 	gatewayCRD := object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: "gateways.example.org"}
 	gateway := object.ID{Group: "example.org", Kind: "Gateway", Namespace: "n", Name: "main"}

@@ -19,7 +19,7 @@ var unanswered = status.Result{State: status.InProgress, Message: "its operator 
 // expectsConditions reports whether the operator of a new custom resource gets a grace period for its first
 // condition. The CRD must declare conditions. It is false if the type has no CRD, or if the provider cannot read it.
 func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstructured.Unstructured) bool {
-	isNew := t.Change.Action == decide.Create || t.Change.Action == decide.Recreate
+	isNew := t.Change.Action() == decide.Create || t.Change.Action() == decide.Recreate
 	// MayGetConditions selects a custom resource that only looks ready because it has no condition yet.
 	if !isNew || !status.MayGetConditions(live, t.hints) {
 		return false

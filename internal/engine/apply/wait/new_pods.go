@@ -29,7 +29,7 @@ func newPods(ctx context.Context, s *session.Access, t *Target) []*corev1.Pod {
 		pod := new(corev1.Pod)
 		err := runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, pod)
 		// After a change of its image, the status of a pod still describes the former one for a while.
-		if err != nil || t.Change.Action == decide.Update {
+		if err != nil || t.Change.Action() == decide.Update {
 			return nil
 		}
 		return []*corev1.Pod{pod}

@@ -38,7 +38,7 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 	stuck := &t.stuckPods
 	// The pods of a StatefulSet that the component only waits for are not ours to delete. Those of a patched one are,
 	// because a bad patch may have blocked it.
-	if t.Change.Action == decide.Await || time.Since(stuck.lastRead) < readPodsEvery {
+	if t.Change.Action() == decide.Await || time.Since(stuck.lastRead) < readPodsEvery {
 		return
 	}
 	if !statefulSetOf(t.last).mayBeStuck() {

@@ -72,7 +72,7 @@ func (w *Waiter) Target(
 
 	t.UID = live.GetUID()
 	t.expectsCondition = w.expectsConditions(ctx, t, live)
-	t.written = change.Action != decide.Keep && change.Action != decide.Await
+	t.written = change.Action() != decide.Keep && change.Action() != decide.Await
 	t.newSpec = t.written && hasNewSpec(change.Live, live)
 	// change.Live is the object from before the write. A failure that it had then does not end the wait.
 	t.earlierFailure = status.RecoverableFailure(change.Live, t.hints)
@@ -88,7 +88,7 @@ func (t *Target) HasFailed() bool { return t.Result.State == status.Failed }
 
 // isAwaitedOrPatched reports whether the object belongs to somebody else, and so lacks our ownership label.
 func (t *Target) isAwaitedOrPatched() bool {
-	return t.Change.Action == decide.Await || t.Change.IsPatch()
+	return t.Change.Action() == decide.Await || t.Change.IsPatch()
 }
 
 // absent is the status of an object of somebody else that does not exist.

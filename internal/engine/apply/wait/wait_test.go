@@ -51,7 +51,7 @@ func TestFollow(t *testing.T) {
 		"an object of others is never recreated": {events: "deleted Complete", action: decide.Await},
 	} {
 		t.Run(name, func(t *testing.T) {
-			target := &Target{Change: &decide.Change{Want: &component.Want{ID: job}, Action: c.action}, Deadline: time.Now().Add(time.Hour)}
+			target := &Target{Change: decide.Assuming(c.action, decide.Change{Want: &component.Want{ID: job}}), Deadline: time.Now().Add(time.Hour)}
 			recreated := 0
 			options := Options{OutwaitFailures: c.outwait, Vanished: func(context.Context, *decide.Change) (*Target, error) {
 				recreated++

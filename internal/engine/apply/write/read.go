@@ -15,15 +15,15 @@ import (
 // object that the component would have to adopt.
 func (w *Writer) Read(ctx context.Context, change *decide.Change) error {
 	if change.IsPatch() {
-		change.Unreadable = false
-		change.Action = decide.Patch // [Writer.Patch] reads the object.
+		change.MarkReadable()
+		change.PatchUnseen() // [Writer.Patch] reads the object.
 		return nil
 	}
 
 	if err := w.decideAgain(ctx, change); err != nil {
 		return err
 	}
-	change.Unreadable = false
+	change.MarkReadable()
 	return nil
 }
 

@@ -34,8 +34,7 @@ func (w *Writer) ApplyExceptReplicas(
 	}
 
 	written, err := w.Apply(ctx, &partial)
-	change.Action = partial.Action
-	change.Live = partial.Live
+	change.FollowPartialWrite(&partial)
 	return written, err
 }
 

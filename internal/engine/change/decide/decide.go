@@ -60,6 +60,8 @@ type Situation struct {
 	// DisownedForSuccessor says that a deleted or replaced component has left the object, such as a
 	// PVC, for the next component.
 	DisownedForSuccessor bool
+	// Inherited says that the live object comes from the component that this one replaces.
+	Inherited bool
 	// Rerun says that a Helm hook writes the object in this apply, whatever the inventory says about it.
 	Rerun bool
 	// Leftover says that the live object is a finished hook that Helm has left behind.
@@ -71,12 +73,15 @@ type Situation struct {
 	Now         time.Time
 }
 
-// On decides what happens to an object. This is the only place where the policies of an object
-// meet its state in the cluster.
+// On returns the action that the policies of an object call for, given its state in the cluster. It is the rule behind
+// [Change.Decide]. A dry run or the apply can still change the action, in the ways that decision.go lists.
 func On(s Situation) Action {
 	// These cases override the rules for ownership below, which would create or refuse the object.
-	// The first match wins: an object that the component only awaits or patches is never its own.
+	// The first match wins: an object that the component only awaits or patches is not created.
 	switch {
+	case s.Inherited && s.Ownership == component.Foreign:
+		// After a rename, the data still has the labels of the old component. No policy refuses it.
+		return Adopt
 	case s.Policies.Reconcile == component.ReconcileNever:
 		return Await
 	case s.Policies.Update == component.UpdatePatch:

@@ -13,7 +13,7 @@ func NeedsWait(c component.Component, change *Change) bool {
 	kind := change.ID.GroupKind()
 	// An APIService or a KEDA ScaledObject may never become ready while the component has no pods.
 	needsPods := kind == object.APIServiceKind || kind == object.ScaledObjectKind
-	isSharedCRD := change.SharedWith != ""
+	isSharedCRD := change.SharedWith() != ""
 	if isSharedCRD || (c.Stopped && needsPods) {
 		return false
 	}

@@ -27,7 +27,8 @@ func TestNeedsWait(t *testing.T) {
 		"when stopped, no APIService":      {component: stopped, object: component.Want{ID: service}},
 		"when stopped, a stopped workload": {component: stopped, object: component.Want{Stopped: true}, want: true},
 	} {
-		if got := NeedsWait(c.component, &Change{Want: &c.object, SharedWith: c.shared}); got != c.want {
+		change := &Change{Want: &c.object, decision: decision{sharedWith: c.shared}}
+		if got := NeedsWait(c.component, change); got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}

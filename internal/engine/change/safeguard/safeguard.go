@@ -210,7 +210,7 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change,
 	return g.refuse(ctx, results)
 }
 
-func isRecreated(change *decide.Change) bool { return change.Action == decide.Recreate }
+func isRecreated(change *decide.Change) bool { return change.Action() == decide.Recreate }
 
 // rootsAmong returns the Namespaces, CRDs and APIServices among the changes for which a condition holds. It leaves
 // out those that do not exist, or that are terminating already.

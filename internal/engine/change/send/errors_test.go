@@ -55,7 +55,7 @@ func TestAdviceAfterARejection(t *testing.T) {
 			change.Policies.Update = c.policy
 			change.Substituted = []object.Substituted{{Pointer: "/spec/replicas", Names: []string{"COUNT"}}}
 			if c.adopts {
-				change.Action = decide.Adopt
+				change = decide.Assuming(decide.Adopt, *change)
 			}
 			err := Rejection(session.New(session.Options{}), change, invalid(c.refusal))
 			got, ok := errors.AsType[*fault.ObjectError](err)

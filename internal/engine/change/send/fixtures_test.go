@@ -42,10 +42,10 @@ func objectOf(t *testing.T, kind, spec string) *unstructured.Unstructured {
 func updateOf(t *testing.T, kind, live, manifest string) *decide.Change {
 	t.Helper()
 	obj := objectOf(t, kind, manifest)
-	return &decide.Change{
-		Action: decide.Update, Live: objectOf(t, kind, live),
+	return decide.Assuming(decide.Update, decide.Change{
+		Live: objectOf(t, kind, live),
 		Want: &component.Want{ID: object.IDOf(obj), Object: obj, Digest: "new", Policies: component.Policies{Update: component.UpdateSSAOverride}},
-	}
+	})
 }
 
 func wantSpec(t *testing.T, got *unstructured.Unstructured, spec string) {

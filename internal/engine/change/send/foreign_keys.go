@@ -19,9 +19,9 @@ import (
 // of them it keeps. An example is a weight that a controller has added to a route. Kept keys that are in
 // ignore_fields are not named.
 func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []string) {
-	adoptsContent := change.Action == decide.Adopt && !change.KeepsContent()
+	adoptsContent := change.Action() == decide.Adopt && !change.KeepsContent()
 	// Only an update can keep or remove such keys. An adoption is an update if it writes the content.
-	isUpdate := change.Action == decide.Update || adoptsContent
+	isUpdate := change.Action() == decide.Update || adoptsContent
 	if !isUpdate || change.Live == nil {
 		return nil, nil
 	}

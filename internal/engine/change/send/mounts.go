@@ -37,7 +37,7 @@ func KeepsMount(s *session.Access, change *decide.Change, mount loss.Mount) bool
 		name, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
 		return name == mount.Volume
 	})
-	if change.Action == decide.Recreate || mount.IsTemplate() || wasInManifest || isOverwritten {
+	if change.Action() == decide.Recreate || mount.IsTemplate() || wasInManifest || isOverwritten {
 		return false
 	}
 	return KeepsField(s, change, path)

@@ -17,13 +17,13 @@ import (
 // others. It needs no dry run, so it also serves a user who can only read.
 func ContentAfter(change *decide.Change) map[string]any {
 	switch {
-	case change.Live == nil, change.Action == decide.Recreate:
+	case change.Live == nil, change.Action() == decide.Recreate:
 		// A new object gets all fields of the manifest, even the ignored ones.
 		return change.Object.Object
-	case change.Action == decide.Patch:
+	case change.Action() == decide.Patch:
 		// A patched object is owned by others, too, so this case precedes the next.
 		return jsonvalue.Merge(change.Live.DeepCopy().Object, change.Object.Object)
-	case change.Action == decide.Keep, change.KeepsContent(), change.IsOwnedByOthers():
+	case change.Action() == decide.Keep, change.KeepsContent(), change.IsOwnedByOthers():
 		// The apply does not write the content.
 		return change.Live.Object
 	}

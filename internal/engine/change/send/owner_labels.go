@@ -29,7 +29,7 @@ func AuthorOf(found record.Found) Author { return Author{Owner: found.Owner, Rec
 // component owned it. The objects of a Helm release that becomes a component
 // count as the component's own.
 func ExistedBefore(s *session.Access, by Author, change *decide.Change) bool {
-	if change.Live == nil || change.Action == decide.Create || change.Action == decide.Recreate {
+	if change.Live == nil || change.Action() == decide.Create || change.Action() == decide.Recreate {
 		return false
 	}
 
@@ -38,7 +38,7 @@ func ExistedBefore(s *session.Access, by Author, change *decide.Change) bool {
 	if s.OwnerLabels().IsAdopted(change.Live) || recordedAsAdopted {
 		return true
 	}
-	if change.Action != decide.Adopt {
+	if change.Action() != decide.Adopt {
 		return false
 	}
 	return !IsHandedOver(s, change) && !observe.BelongsToRelease(s, change.Live, by.Record)

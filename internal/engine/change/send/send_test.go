@@ -29,7 +29,7 @@ func TestWhoseFieldsAreTakenOver(t *testing.T) {
 			component.Policies{Update: component.UpdateSSAOverride, Reconcile: component.ReconcileOnce}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			takes := TakesOver(s, &decide.Change{Want: &component.Want{Policies: c.policies}, Action: c.action, Live: &unstructured.Unstructured{}})
+			takes := TakesOver(s, decide.Assuming(c.action, decide.Change{Want: &component.Want{Policies: c.policies}, Live: &unstructured.Unstructured{}}))
 			var got []string
 			for _, entry := range []metav1.ManagedFieldsEntry{{Manager: "kubectl-edit"}, {Manager: "kubectl", Subresource: "scale"},
 				{Manager: "argocd"}, {Manager: "operator"}} {
@@ -57,7 +57,7 @@ func TestExistedBefore(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := session.New(session.Options{})
-			change := &decide.Change{Want: &component.Want{}, Action: c.action, Live: &unstructured.Unstructured{}, Recorded: &record.Item{}}
+			change := decide.Assuming(c.action, decide.Change{Want: &component.Want{}, Live: &unstructured.Unstructured{}, Recorded: &record.Item{}})
 			change.Recorded.Adopted = c.recorded
 			if c.marked {
 				s.OwnerLabels().Adopt(change.Live)

@@ -54,7 +54,7 @@ func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 	want.Object = want.Object.DeepCopy()
 	want.Digest = s.OwnerLabels().DigestOf(change.Live)
 	update.Want = &want
-	update.Action = decide.Update
+	update.UpdateKeepingPods()
 	return &update
 }
 

@@ -31,7 +31,8 @@ func ReadAwaited(
 	}
 
 	for _, want := range wants {
-		change := &decide.Change{Want: want, Action: decide.Await, Privacy: c.Privacy(want.Key)}
+		change := decide.Awaiting(want)
+		change.Privacy = c.Privacy(want.Key)
 		found.Changes = append(found.Changes, change)
 
 		// Each step that gets further replaces the reason: the kind is served, then the object exists.

@@ -93,7 +93,7 @@ func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) (
 // changesCRDInPlace reports whether a change gives a CRD new content, while its instances stay.
 func changesCRDInPlace(change *decide.Change) bool {
 	exists := change.Live != nil && change.Live.GetDeletionTimestamp() == nil
-	inPlace := change.Action == decide.Update || change.Action == decide.Adopt
+	inPlace := change.Action() == decide.Update || change.Action() == decide.Adopt
 	return change.ID.GroupKind() == crd.Kind && exists && inPlace && !change.KeepsContent()
 }
 

@@ -215,18 +215,15 @@ func awaitExternal(
 	obj.SetGroupVersionKind(served.GVK)
 	obj.SetNamespace(id.Namespace)
 	obj.SetName(id.Name)
-	set.Awaited = append(set.Awaited, &decide.Change{
-		Action: decide.Await,
-		Want: &component.Want{
-			Key:    id.String(),
-			ID:     id,
-			Type:   served,
-			Object: obj,
-			Origin: change.Origin,
-			Policies: component.Policies{
-				ApplyOrder: change.Policies.ApplyOrder,
-			},
+	set.Awaited = append(set.Awaited, decide.Awaiting(&component.Want{
+		Key:    id.String(),
+		ID:     id,
+		Type:   served,
+		Object: obj,
+		Origin: change.Origin,
+		Policies: component.Policies{
+			ApplyOrder: change.Policies.ApplyOrder,
 		},
-	})
+	}))
 	return nil, nil
 }

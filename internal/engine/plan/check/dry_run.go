@@ -57,12 +57,12 @@ func (t dryRunner) dryRun(
 	ctx context.Context, change *decide.Change,
 ) (prediction send.Prediction, passed bool, err error) {
 	// An adoption always needs the prediction, because its warning lists the fields that change.
-	if change.Action != decide.Adopt && t.cache.Knows(t.updateCacheKey(change)) {
+	if change.Action() != decide.Adopt && t.cache.Knows(t.updateCacheKey(change)) {
 		return prediction, true, nil
 	}
 
 	prediction, err = send.TryUpdate(ctx, t.access, send.AuthorOf(t.base.Found), change)
-	if cluster.IsImmutable(err) && change.Action == decide.Update {
+	if cluster.IsImmutable(err) && change.Action() == decide.Update {
 		// Recreating the object may be allowed, as with the update policy recreate-if-immutable.
 		// That is only for the component's own objects: an adoption must not delete what it finds.
 		prediction, err = t.tryImmutable(ctx, change, err)
@@ -270,10 +270,8 @@ func (t dryRunner) tryChange(
 	// The digest on a live object is keyed, and only the component's record has the key. If the record is
 	// lost, every object thus seems changed. With the update policies recreate and replace, that would run
 	// a finished Job again, or overwrite an object. So isUnchanged compares these by their content.
-	// Same tells the apply to store the new digest only in the record.
 	if t.isUnchanged(ctx, change) {
-		change.Action = decide.Keep
-		change.Same = true
+		change.KeepMatching()
 		return nil, nil
 	}
 
@@ -286,8 +284,7 @@ func (t dryRunner) tryChange(
 	if passed && t.writesNothing(change, predicted) {
 		// The manifest only spells the same object differently, such as 1000m for 1. The apply skips
 		// it, so the live object is what the plan must be compared with, for fields and for pods.
-		change.Action = decide.Keep
-		change.Same = true
+		change.KeepMatching()
 		prediction.Written = change.Live
 		prediction.Pods = change.Live
 	}
@@ -298,7 +295,7 @@ func (t dryRunner) tryChange(
 	if err != nil {
 		return nil, err
 	}
-	if change.Action == decide.Keep {
+	if change.Action() == decide.Keep {
 		// The update has turned out to write nothing, so the apply sends none of the requests below.
 		// A cached dry run is skipped, so one with effects is not cached: the next plan must warn, too.
 		if len(effects) == 0 {
@@ -321,7 +318,7 @@ func (t dryRunner) tryChange(
 	//   - no effect to warn of,
 	//   - no recreation for an immutable field, which only the refused update reveals, and
 	//   - no warning of the API server, such as one about a deprecated version.
-	if err == nil && passed && len(effects) == 0 && !change.Immutable && !cluster.WasWarned(ctx, change.ID) {
+	if err == nil && passed && len(effects) == 0 && !change.IsImmutable() && !cluster.WasWarned(ctx, change.ID) {
 		t.cacheSuccess(change)
 	}
 	return slices.Concat(

@@ -43,8 +43,7 @@ func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refu
 		}
 	}
 
-	change.Action = decide.Recreate
-	change.Immutable = true
+	change.RecreateImmutable()
 	// With this action, TryUpdate tries the recreation. Only the first update tells whether pods restart.
 	_, err := send.TryUpdate(ctx, t.access, by, change)
 	return send.Prediction{Pods: updated.Pods}, err
@@ -52,7 +51,7 @@ func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refu
 
 // tryResizePVCs lets the API server try to enlarge the PVCs of a StatefulSet that is recreated.
 func (t dryRunner) tryResizePVCs(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
-	if change.Action != decide.Recreate {
+	if change.Action() != decide.Recreate {
 		return nil, nil
 	}
 

@@ -32,7 +32,7 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 		switch {
 		case !traffic.HasLoadBalancer(change.Live):
 			// The object is no Service whose load balancer has an address.
-		case change.Action == decide.Recreate:
+		case change.Action() == decide.Recreate:
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceRecreated))
 		case f.getsAnotherType(change):
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceRetyped))
@@ -81,7 +81,7 @@ func (f *findings) getsAnotherType(change *decide.Change) bool {
 // stand in for its inventory. Each Service is read by name, because such a plan has listed no objects.
 func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notice.Notice) {
 	for _, change := range f.changeSet.Changes {
-		isReplacedService := traffic.IsService(change.ID) && change.Action == decide.Create
+		isReplacedService := traffic.IsService(change.ID) && change.Action() == decide.Create
 		outlivesComponent := change.Policies.Delete.Orphans(true)
 		if !isReplacedService || outlivesComponent {
 			continue

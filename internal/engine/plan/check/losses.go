@@ -31,7 +31,7 @@ func newDataToPurge(req Request, changes []*decide.Change) (purged loss.NamedLos
 		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 		// An update replaces such an object by a new one. A create gets no such exception, because it must not destroy
 		// data that it finds.
-		recreatedByUpdate := !isCreate && (change.Action == decide.Recreate || terminating)
+		recreatedByUpdate := !isCreate && (change.Action() == decide.Recreate || terminating)
 		if change.Live == nil || fromFailedCreate || recreatedByUpdate {
 			// The object that is purged is one that this apply, or the failed create, has made.
 			purged = append(purged, loss.Data{ID: change.ID})
@@ -63,7 +63,7 @@ func refuseLosses(
 		}
 
 		// Its purge counts as announced. That does not cover a recreation, which first deletes the existing data.
-		if change.Action != decide.Recreate && purged.Covers(loss.Data{ID: change.ID}) {
+		if change.Action() != decide.Recreate && purged.Covers(loss.Data{ID: change.ID}) {
 			continue
 		}
 
@@ -76,9 +76,9 @@ func refuseLosses(
 		}
 
 		err = refuseWrite(ctx, s, req, change, namedLosses)
-		if cluster.IsUnnamedLoss(err) && change.Action == decide.Update && !req.Preview.AnnouncesWrite(change.Key) {
+		if cluster.IsUnnamedLoss(err) && change.Action() == decide.Update && !req.Preview.AnnouncesWrite(change.Key) {
 			// The plan shows no change of the object: only its reapply interval has passed. So skip the write.
-			change.Action = decide.Keep
+			change.KeepToProtectData()
 			err = nil
 		}
 
@@ -93,7 +93,7 @@ func refuseDeletion(
 	ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, change *decide.Change, consent Consent,
 ) error {
 	purged := change.Policies.PurgeOrder != nil && !change.IsOwnedByOthers()
-	deleted := change.Action == decide.Recreate || purged
+	deleted := change.Action() == decide.Recreate || purged
 	// A StatefulSet can be deleted in any case. PVCs that are not announced, or marked to be kept, then stay.
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
 		return nil
@@ -118,7 +118,7 @@ func refuseDeletion(
 	}
 
 	// The advice depends on why the object is deleted: for an immutable field, or because an annotation says so.
-	if change.Immutable {
+	if change.IsImmutable() {
 		return &fault.ObjectError{
 			ID:     change.ID,
 			Origin: change.Origin,
@@ -149,7 +149,7 @@ func refuseWrite(
 	ctx context.Context, s *session.Access, req Request, change *decide.Change, namedLosses loss.NamedLosses,
 ) (err error) {
 	live := observe.SnapshotOf(s, change.Live, send.AdoptionOf(change))
-	switch change.Action {
+	switch change.Action() {
 	case decide.Patch:
 		// undo has the values from before an earlier version of the patch. They return if the patch drops a field.
 		var undo *patch.Undo

@@ -120,7 +120,7 @@ func (x objectChecker) check(
 
 	case change.IsPatch() && notServed != nil:
 		// Another resource may still install the CRD and create the object, so the plan only warns.
-		change.Action = decide.Patch
+		change.PatchUnseen()
 		return notice.Awaited(change.ID, "its kind is not served yet"), nil //nolint:nilerr // The apply waits for the kind.
 
 	case change.IsPatch():
@@ -183,7 +183,7 @@ func (x objectChecker) checkOnce(ctx context.Context, change *decide.Change) ([]
 	if seemsNew {
 		// The plan has only listed the component's own objects. The dry run finds one that
 		// somebody else has created under this name.
-		change.Action = decide.Create
+		change.CreateAbsent()
 		change.Live, notices, err = x.dryRunner.tryCreate(ctx, change)
 	}
 	// The plan warns if somebody has deleted a CRD of the component, even if the dry run has failed.
@@ -204,7 +204,7 @@ func (x objectChecker) checkOnce(ctx context.Context, change *decide.Change) ([]
 // absent on purpose, such as a finished Job that has expired.
 func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	situation, err := x.owners.decideExisting(ctx, change)
-	if err == nil && change.Action == decide.Keep && situation.Terminating {
+	if err == nil && change.Action() == decide.Keep && situation.Terminating {
 		// An object that is being deleted, and is not created again, has done its work. For example,
 		// a finished Job is just expiring. It counts as gone already.
 		change.Live = nil
@@ -221,10 +221,10 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	// In these cases, there is no write of the live object to try.
 	switch {
 	case err != nil,
-		change.HelmRelease != "",       // An installed Helm release has it, which the plan refuses later.
-		change.Action == decide.Create, // The replacement of the component deletes the live object first.
-		change.Action == decide.Keep,
-		change.Action == decide.Await: // It stays somebody else's, as with the reconcile policy if-absent.
+		change.HelmRelease != "",         // An installed Helm release has it, which the plan refuses later.
+		change.Action() == decide.Create, // The replacement of the component deletes the live object first.
+		change.Action() == decide.Keep,
+		change.Action() == decide.Await: // It stays somebody else's, as with the reconcile policy if-absent.
 		return notices, err
 	}
 
@@ -280,12 +280,8 @@ func (x objectChecker) checkUnknown(ctx context.Context, change *decide.Change) 
 	if err != nil {
 		return nil, err
 	}
-	if change.Action == decide.Keep && !change.Policies.Reconcile.WritesOnce() {
-		// The object seems unchanged, but the unknown values may still change it. They cannot with
-		// the reconcile policies once and if-absent, which ignore a changed manifest.
-		change.Action = decide.Update
-	}
-	if change.Leftover {
+	change.UpdateForUnknownValues()
+	if change.ReplacesLeftover() {
 		// A finished hook that Helm has left behind is recreated instead of adopted.
 		return notice.Recreated(change, situation), nil
 	}

@@ -41,7 +41,7 @@ func ownerlessCRDs(_ context.Context, f *findings) []notice.Notice {
 
 	// Or it begins to share a CRD whose owner was planned earlier.
 	for _, change := range f.changeSet.Changes {
-		beginsToShare := change.SharedWith != "" && change.Recorded == nil
+		beginsToShare := change.SharedWith() != "" && change.Recorded == nil
 		if !beginsToShare {
 			continue
 		}

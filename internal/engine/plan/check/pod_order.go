@@ -67,7 +67,7 @@ func turnOf(p preview.Preview, change *decide.Change, all []*decide.Change) (_ t
 		}
 	}
 
-	isWrittenInWave := change.Hook == nil && change.Action != decide.Keep && !change.IsOwnedByOthers()
+	isWrittenInWave := change.Hook == nil && change.Action() != decide.Keep && !change.IsOwnedByOthers()
 	return own, isWrittenInWave
 }
 

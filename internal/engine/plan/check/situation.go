@@ -23,7 +23,8 @@ type ComponentFacts struct {
 	NothingToDo bool
 }
 
-// Situation gathers everything that the decision about an object depends on.
+// Situation gathers what the decision about an object depends on. [owners.decideExisting] adds Leftover and
+// Inherited, which only a plan finds out.
 func (c ComponentFacts) Situation(
 	access *session.Access, change *decide.Change, ownership component.Ownership,
 ) decide.Situation {
@@ -37,7 +38,6 @@ func (c ComponentFacts) Situation(
 		// A missing object also differs from the state, but Ownership already says that it is absent.
 		Drifted:       change.Drifted && change.Live != nil,
 		Respelled:     change.Respelled,
-		Leftover:      change.Leftover,
 		MayBeHeldBack: change.Origin.Folder == object.ChartCRDs,
 		// Failed can make a Job run again. A stopped component must not do that, because the Job may need its pods.
 		Failed: !c.Stopped && diagnosis.HasFailed(change.Live),

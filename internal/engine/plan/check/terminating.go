@@ -46,7 +46,7 @@ func (x objectChecker) recheckVanished(
 	namespaces := map[string]bool{}
 	for _, change := range changes {
 		// If the create is unchecked, the object may exist after all.
-		absent := change.Action == decide.Create && change.Unchecked == ""
+		absent := change.Action() == decide.Create && change.Unchecked == ""
 		switch change.ID.GroupKind() {
 		case crd.Kind:
 			types[crd.DefinedKind(change.Object)] = absent
@@ -56,7 +56,7 @@ func (x objectChecker) recheckVanished(
 	}
 
 	for i, change := range changes {
-		unwritten := change.Action == decide.Keep && change.Live != nil && !change.IsSkippedHook()
+		unwritten := change.Action() == decide.Keep && change.Live != nil && !change.IsSkippedHook()
 		lostCRDOrNamespace := types[change.ID.GroupKind()] || namespaces[change.ID.Namespace]
 		if !unwritten || !lostCRDOrNamespace {
 			continue

@@ -53,7 +53,7 @@ func checkUnserved(
 ) error {
 	if change.Managed {
 		// The component itself provides the kind, as with a CRD beside its custom resources.
-		change.Action = decide.Create
+		change.CreateUnserved()
 		return nil
 	}
 
@@ -68,7 +68,7 @@ func checkUnserved(
 		}
 	}
 
-	change.Action = decide.Create
+	change.CreateUnserved()
 	change.Unchecked = notServed.Error()
 	change.Unserved = true
 	// Whoever provides the kind may also create the object.
@@ -81,10 +81,10 @@ func checkUnserved(
 func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 	for _, change := range changes {
 		// Only the owner's whole manifest says what a CRD becomes.
-		if change.ID.GroupKind() != crd.Kind || change.SharedWith != "" || change.IsPatch() {
+		if change.ID.GroupKind() != crd.Kind || change.SharedWith() != "" || change.IsPatch() {
 			continue
 		}
-		written := change.Action == decide.Create || change.Action == decide.Update || change.Action == decide.Adopt
+		written := change.Action() == decide.Create || change.Action() == decide.Update || change.Action() == decide.Adopt
 		if written && !keepsType(change) {
 			peers.ChangingTypes.Store(crd.DefinedKind(change.Object), change.Object)
 		} else {
@@ -150,7 +150,7 @@ func MergeNotServed(problems []error) []error {
 
 // keepsType reports whether a CRD is held back, or adopted with the versions and schemas that it has.
 func keepsType(change *decide.Change) bool {
-	adopted := change.Action == decide.Adopt && changesCRDInPlace(change)
+	adopted := change.Action() == decide.Adopt && changesCRDInPlace(change)
 	adoptedAsItIs := adopted && reflect.DeepEqual(crd.Versions(change.Live), crd.Versions(change.Object))
 	return change.CRDHeldBack || adoptedAsItIs
 }

@@ -98,7 +98,7 @@ func mountsAfter(s *session.Access, change *decide.Change) loss.Mounts {
 	}
 
 	live := loss.MountsOf(change.ID, change.Live.Object)
-	if change.Action == decide.Keep || change.KeepsContent() || change.IsOwnedByOthers() {
+	if change.Action() == decide.Keep || change.KeepsContent() || change.IsOwnedByOthers() {
 		return live // The apply does not write the whole manifest, so the live mounts stay.
 	}
 

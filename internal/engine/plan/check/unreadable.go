@@ -40,40 +40,9 @@ func (x objectChecker) ifReadable(
 	}
 
 	// The apply reads the object, and decides again. Until then, the plan goes by the record.
-	change.Action = presumedAction(change)
-	change.Unreadable = true
-	change.Live = nil
+	change.DecideFromRecord()
 	change.Unchecked = "its kind cannot be read now: " + x.access.ServerText(change.ID, err)
 	return nil, nil
-}
-
-// presumedAction returns what happens to an object if it is as the record says.
-func presumedAction(change *decide.Change) decide.Action {
-	item := change.Recorded
-	switch {
-	case change.IsPatch():
-		// This comes first, because a patch is neither created nor awaited. Assume that its object exists.
-		return decide.On(decide.Situation{
-			Ownership: component.Unowned,
-			Policies:  change.Policies,
-			Digest:    change.Digest,
-			Recorded:  item,
-			Drifted:   change.Drifted,
-		})
-	case item == nil || item.Planned == "":
-		// The object has never been applied.
-		return decide.Create
-	case item.OwnedByOthers:
-		// The component only uses the object, as with the reconcile policy if-absent.
-		return decide.Await
-	}
-
-	// CreateOnceDigest marks an object that is never updated. Rerun means that a Helm hook writes it in this apply.
-	applied := item.Digest == change.Digest || item.Digest == record.CreateOnceDigest
-	if applied && !change.Drifted && !change.Rerun {
-		return decide.Keep
-	}
-	return decide.Update
 }
 
 // resolveTypes returns the objects of a component with their API types, and those whose kinds the cluster lacks. It

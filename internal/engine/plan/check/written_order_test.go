@@ -28,10 +28,11 @@ func TestOrderedBefore(t *testing.T) {
 		"the provider places a late hook":   {denied: component.Want{Policies: late, Hook: &object.Hook{}}},
 		"the user has placed a hook":        {denied: component.Want{Policies: late, Hook: &object.Hook{InWave: true}}, want: true},
 	} {
-		other, denied := &decide.Change{Want: &c.other, Action: decide.Create}, &decide.Change{Want: &c.denied, Action: decide.Create}
+		other := decide.Assuming(decide.Create, decide.Change{Want: &c.other})
+		denied := decide.Assuming(decide.Create, decide.Change{Want: &c.denied})
 		other.ID = role
 		if c.unchanged {
-			other.Action = decide.Keep
+			other = decide.Assuming(decide.Keep, *other)
 		}
 		if got := orderedBefore(denied, []*decide.Change{denied, other}) == other; got != c.want {
 			t.Errorf("%s: got %t", name, got)

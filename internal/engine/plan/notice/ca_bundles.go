@@ -37,7 +37,7 @@ func MissingCABundles(p preview.Preview, changes []*decide.Change) []Notice {
 
 	var notices []Notice
 	for _, change := range changes {
-		isNew := change.Action == decide.Create || change.Action == decide.Recreate
+		isNew := change.Action() == decide.Create || change.Action() == decide.Recreate
 		if isNew && lacksCABundle(change.Object) && !asksForInjection(change.Object) {
 			notices = append(notices, Notice{topic: topicNoCABundle, lines: []string{" " + change.Key}, advice: advice})
 		}

@@ -33,14 +33,14 @@ func newWebhookRepair() *webhookRepair {
 			map[string]any{"clientConfig": r.clientConfig},
 		},
 	}}
-	r.webhook = &decide.Change{Action: decide.Create, Want: &component.Want{Key: "webhook", Object: webhook}}
+	r.webhook = decide.Assuming(decide.Create, decide.Change{Want: &component.Want{Key: "webhook", Object: webhook}})
 
-	r.job = &decide.Change{Action: decide.Keep, Want: &component.Want{
+	r.job = decide.Assuming(decide.Keep, decide.Change{Want: &component.Want{
 		Key:    "job",
 		ID:     object.ID{Group: "batch", Kind: "Job"},
 		Object: &unstructured.Unstructured{},
 		Hook:   &object.Hook{},
-	}}
+	}})
 	r.setEvents("post-install, post-upgrade")
 	return r
 }
@@ -56,12 +56,12 @@ func TestMissingCABundles(t *testing.T) {
 		advice string
 	}{
 		"a repair warns":           {func(*webhookRepair) {}, changeAValue},
-		"so does a recreation":     {func(r *webhookRepair) { r.webhook.Action = decide.Recreate }, changeAValue},
+		"so does a recreation":     {func(r *webhookRepair) { r.webhook = decide.Assuming(decide.Recreate, *r.webhook) }, changeAValue},
 		"a placeholder is no CA":   {func(r *webhookRepair) { r.clientConfig["caBundle"] = "Cg==" }, changeAValue},
 		"skip_hooks must go first": {func(r *webhookRepair) { r.preview.Component.SkipHooks = true }, "remove skip_hooks"},
 
 		"not with a caBundle":        {vary: func(r *webhookRepair) { r.clientConfig["caBundle"] = "Y2E=" }},
-		"not for an existing object": {vary: func(r *webhookRepair) { r.webhook.Action = decide.Update }},
+		"not for an existing object": {vary: func(r *webhookRepair) { r.webhook = decide.Assuming(decide.Update, *r.webhook) }},
 		"not for another kind":       {vary: func(r *webhookRepair) { r.webhook.Object.SetAPIVersion("example.org/v1") }},
 		"not at an installation":     {vary: func(r *webhookRepair) { r.preview.Baseline.Prior = nil }},
 		"not for other events":       {vary: func(r *webhookRepair) { r.setEvents("post-install,pre-upgrade") }},

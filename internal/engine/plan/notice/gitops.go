@@ -206,7 +206,7 @@ func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found
 func GitOpsWithoutCluster(prefix string, wants []*component.Want) []Notice {
 	var set decide.ChangeSet
 	for _, want := range wants {
-		set.Changes = append(set.Changes, &decide.Change{Want: want, Action: decide.Create})
+		set.Changes = append(set.Changes, decide.Assuming(decide.Create, decide.Change{Want: want}))
 	}
 	return GitOps(prefix, set, nil, nil)
 }
@@ -245,11 +245,11 @@ func deletedBy(
 // has no live object either, but is not created.
 func handlingOfWrite(change *decide.Change, differs map[string]bool) handling {
 	switch {
-	case change.Action == decide.Keep, change.IsOwnedByOthers(), change.KeepsContent():
+	case change.Action() == decide.Keep, change.IsOwnedByOthers(), change.KeepsContent():
 		return 0
 	case change.Live == nil:
 		return created
-	case differs[change.ID.String()], change.Action == decide.Recreate, change.Drifted && change.Recorded != nil:
+	case differs[change.ID.String()], change.Action() == decide.Recreate, change.Drifted && change.Recorded != nil:
 		// Drifted means that the state differs from the plan, so it also covers a changed manifest. It says nothing
 		// about an object that is new in the component, and so has no entry in the record.
 		return overwritten

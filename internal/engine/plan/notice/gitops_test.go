@@ -19,7 +19,7 @@ func annotatedChange(kind string, action decide.Action, annotations ...string) *
 		all[key] = value
 	}
 	obj.SetAnnotations(all)
-	change := &decide.Change{Want: &component.Want{Key: kind, Object: obj}, Action: action}
+	change := decide.Assuming(action, decide.Change{Want: &component.Want{Key: kind, Object: obj}})
 	change.ID.Kind, change.ID.Group, _ = strings.Cut(kind, ".")
 	change.Policies, _ = component.PoliciesOf(obj, "p", component.Defaults{})
 	if action != decide.Create {

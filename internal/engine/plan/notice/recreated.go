@@ -29,7 +29,7 @@ const leftByHelm = "it is a finished Helm hook without an owner, and the hook ru
 // known its objects.
 func ReplacedLeftoverHooks(changes []*decide.Change) (notices []Notice) {
 	for _, change := range changes {
-		if change.Leftover {
+		if change.ReplacesLeftover() {
 			notices = append(notices, Recreated(change, decide.Situation{})...)
 		}
 	}
@@ -45,15 +45,15 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	// The first reason that applies is printed. A leftover comes first, because it is a hook, which the second case
 	// would pass over. The update policy comes last, because the other reasons say more.
 	switch {
-	case change.Leftover:
+	case change.ReplacesLeftover():
 		why = leftByHelm
-	case change.Action != decide.Recreate, change.Hook != nil && !hasData:
+	case change.Action() != decide.Recreate, change.Hook != nil && !hasData:
 		return nil
-	case change.Immutable && send.KeepsPods(change):
+	case change.IsImmutable() && send.KeepsPods(change):
 		why = "an immutable field changes; its pods and PVCs stay"
-	case change.Immutable && hasData: // Of these kinds, only an unbound PVC is recreated for that reason.
+	case change.IsImmutable() && hasData: // Of these kinds, only an unbound PVC is recreated for that reason.
 		why = "an immutable field changes; it has never been bound, and holds no data"
-	case change.Immutable:
+	case change.IsImmutable():
 		why = "an immutable field changes"
 	case s.LiveDigest == s.Digest && s.Drifted && !s.Respelled:
 		// The manifest is the one that was applied, so the difference comes from the cluster. Respelled is the

@@ -95,7 +95,7 @@ func neededToDelete(ctx context.Context, s *session.Access, set decide.ChangeSet
 	// Group the objects by the permission that their deletion needs.
 	ids := map[cluster.Permission][]object.ID{}
 	for _, change := range set.Changes {
-		if change.Action == decide.Recreate {
+		if change.Action() == decide.Recreate {
 			access := cluster.Permission{Verb: "delete", Type: change.Type, Namespace: change.ID.Namespace}
 			ids[access] = append(ids[access], change.ID)
 		}
@@ -181,7 +181,7 @@ func Untried(s *session.Access, p preview.Preview, changes []*decide.Change) []N
 // mayBeRecreated reports whether a dry run can turn an update into a recreation. Larger volumeClaimTemplates need no
 // policy for that.
 func mayBeRecreated(s *session.Access, change *decide.Change) bool {
-	if change.Action != decide.Update {
+	if change.Action() != decide.Update {
 		return false
 	}
 

@@ -22,7 +22,7 @@ func StaleConfig(p preview.Preview, changes []*decide.Change) (notices []Notice)
 
 	for _, change := range changes {
 		// New pods read the new configuration anyway, so the notice is for workloads that keep their running ones.
-		getsNewPods := change.Live == nil || change.Hook != nil || change.Action == decide.Recreate
+		getsNewPods := change.Live == nil || change.Hook != nil || change.Action() == decide.Recreate
 		if getsNewPods || !p.KeepsRunningPods(change.Want) {
 			continue
 		}

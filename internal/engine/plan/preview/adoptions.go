@@ -32,11 +32,11 @@ func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]str
 
 		// An object that is being deleted is not adopted. The apply waits until it is gone, and creates it.
 		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
-		if change.Action == decide.Adopt && !terminating {
+		if change.Action() == decide.Adopt && !terminating {
 			p.Changes[change.Key] = overview.Entry{Verb: overview.Adopted, Apply: p.Apply}.String()
 		}
 		// Helm has left a finished hook of the same name behind, which this one replaces.
-		if change.Leftover && !terminating {
+		if change.ReplacesLeftover() && !terminating {
 			p.Changes[change.Key] = overview.Entry{Verb: overview.RanAgain, Apply: p.Apply}.String()
 		}
 		p.CreateOrAdopt[change.Key] = change.CreateOrAdopt

@@ -20,22 +20,22 @@ func firstPlan(want *component.Want, text string) Preview {
 
 func TestTheOverviewIsKnownOnlyIfAdoptionsAre(t *testing.T) {
 	for name, test := range map[string]struct {
-		change        decide.Change
+		change        *decide.Change
 		summary, want string
 		known         bool
 	}{
-		"created": {decide.Change{Action: decide.Create}, "1 to create", "Overview: 1 to create\nNew: A a\n", true},
+		"created": {decide.Assuming(decide.Create, decide.Change{}), "1 to create", "Overview: 1 to create\nNew: A a\n", true},
 		"adopted": {
-			decide.Change{Action: decide.Adopt}, "1 to adopt",
+			decide.Assuming(decide.Adopt, decide.Change{}), "1 to adopt",
 			"Overview: 1 to adopt\nAdopted: A a; only the plan's warnings show what the adoption overwrites\n", true,
 		},
 		"the plan cannot tell": {
-			decide.Change{Action: decide.Adopt, CreateOrAdopt: true}, "1 to adopt", "Overview: 1 to create or adopt\nNew: A a\n", false,
+			decide.Assuming(decide.Adopt, decide.Change{CreateOrAdopt: true}), "1 to adopt", "Overview: 1 to create or adopt\nNew: A a\n", false,
 		},
 	} {
 		test.change.Want = &component.Want{Key: "A/a"}
 		p := firstPlan(test.change.Want, `{"x":1}`)
-		p.Planned = p.Planned.WithAdoptions([]*decide.Change{&test.change}, nil)
+		p.Planned = p.Planned.WithAdoptions([]*decide.Change{test.change}, nil)
 		if got, known := p.Overview(); got != test.want || known != test.known || p.Planned.Summary != test.summary {
 			t.Errorf("%s: got %q, known %v, and the summary %q", name, got, known, p.Planned.Summary)
 		}

@@ -24,7 +24,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 
 	var changes []*decide.Change
 	for _, planned := range p.Checked.Changes {
-		if planned.Hook == nil && !planned.Rerun {
+		if planned.Hook == nil && !planned.HookStep.Rerun {
 			// This is a regular object. Rerun would mean that a hook with the same ID writes it, too.
 			changes = append(changes, planned)
 			continue
@@ -62,7 +62,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 		// apply. Or it is a regular object that shares its ID with a pre- hook. Only the latter keeps Rerun, so that
 		// the apply reads it again after that hook has changed or deleted it.
 		if !isAmongSteps {
-			rest.Rerun = planned.Rerun && planned.Hook == nil
+			rest.HookStep.Rerun = planned.HookStep.Rerun && planned.Hook == nil
 			changes = append(changes, &rest)
 		}
 	}

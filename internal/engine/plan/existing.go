@@ -20,7 +20,7 @@ func (p *Plan) FindsNoObject() bool {
 		exists := change.Live != nil && change.SharedWith() == ""
 		// CreateOrAdopt means that only the apply finds out whether the object exists, as without permission to read
 		// it.
-		cannotTell := change.CreateOrAdopt || change.IsUnreadable()
+		cannotTell := change.AtPlan.Takeover.CreateOrAdopt || change.IsUnreadable()
 		return exists || cannotTell
 	})
 }

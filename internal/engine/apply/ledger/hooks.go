@@ -29,9 +29,9 @@ func (l *Ledger) RepeatHooks(hooks []*decide.Change) {
 		// The record keeps the progress in two places. AdvanceHook is for a hook of a deletion, and ignores all others.
 		// For an apply, run.Pending lists the unfinished events and their steps, so the hook's step is added to it
 		// again.
-		l.record.AdvanceHook(hook.Event, hook.Key, record.HookDue)
-		if slices.Contains(run.Pending, hook.Event) {
-			run.Pending = append(run.Pending, record.HookStep(hook.Event, hook.Key))
+		l.record.AdvanceHook(hook.HookStep.Event, hook.Key, record.HookDue)
+		if slices.Contains(run.Pending, hook.HookStep.Event) {
+			run.Pending = append(run.Pending, record.HookStep(hook.HookStep.Event, hook.Key))
 		}
 	}
 }

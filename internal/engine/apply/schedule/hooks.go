@@ -27,15 +27,15 @@ func eventsOf(changes []*decide.Change) (events []event, inWaves []*decide.Chang
 			inWaves = append(inWaves, change)
 		}
 
-		if change.Event == "" {
+		if change.HookStep.Event == "" {
 			// The object is no hook, or has no event in this apply.
 			continue
 		}
-		at := slices.IndexFunc(events, func(e event) bool { return e.name == change.Event })
+		at := slices.IndexFunc(events, func(e event) bool { return e.name == change.HookStep.Event })
 		if at < 0 {
 			at = len(events)
 			events = append(events, event{
-				name:       change.Event,
+				name:       change.HookStep.Event,
 				hasOwnStep: map[*decide.Change]bool{},
 			})
 		}

@@ -103,12 +103,12 @@ func TestDeletion(t *testing.T) {
 func TestHooks(t *testing.T) {
 	hook := func(event, name string, order int, how object.Hook) *decide.Change {
 		change := changeOf(name, component.Policies{ApplyOrder: order})
-		change.Hook, change.Event, change.Rerun = &how, event, true
+		change.Hook, change.HookStep.Event, change.HookStep.Rerun = &how, event, true
 		return change
 	}
 	app, plain, temporary := changeOf("app", component.Policies{}), object.Hook{}, object.Hook{Temporary: true}
 	finished := hook("pre", "a", -101, temporary)
-	finished.Rerun = false
+	finished.HookStep.Rerun = false
 	for name, c := range map[string]struct {
 		changes []*decide.Change
 		want    string

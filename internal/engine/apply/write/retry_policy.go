@@ -32,15 +32,15 @@ func (w *Writer) retryPolicy(change *decide.Change) cluster.RetryPolicy {
 		// The component itself installs the type.
 		retries[cluster.NotServed] = cluster.UntilDeadline
 	}
-	if change.CRDChanges {
+	if change.AtPlan.Unchecked.CRDChanges {
 		// The API server may still validate the object with the former schema of its CRD.
 		retries[cluster.Invalid] = settlingGrace
 	}
-	if change.NeedsFirst != nil {
+	if change.AtPlan.Unchecked.NeedsFirst != nil {
 		// NeedsFirst is an object that has to be written earlier, such as the role of a binding. Admission reads it
 		// from a cache, which may lag behind.
 		retries[cluster.Denied] = settlingGrace
-		if change.NeedsFirst.GroupKind() == cluster.ServiceType.GVK.GroupKind() {
+		if change.AtPlan.Unchecked.NeedsFirst.GroupKind() == cluster.ServiceType.GVK.GroupKind() {
 			// The earlier object is a Service that gives up its load balancer. A quota may still count that.
 			retries[cluster.Denied] = quotaGrace
 		}

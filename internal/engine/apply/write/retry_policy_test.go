@@ -29,7 +29,9 @@ func TestRetryPolicy(t *testing.T) {
 		"a changed type may settle":                 {evolving: true, reason: cluster.Invalid, want: settlingGrace},
 	} {
 		w := Writer{Access: s, Peers: &session.Peers{}, Webhooks: c.webhooks}
-		if got := w.retryPolicy(&decide.Change{Want: &component.Want{Managed: c.managed}, CRDChanges: c.evolving})[c.reason]; got != c.want {
+		change := &decide.Change{Want: &component.Want{Managed: c.managed}}
+		change.AtPlan.Unchecked.CRDChanges = c.evolving
+		if got := w.retryPolicy(change)[c.reason]; got != c.want {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}

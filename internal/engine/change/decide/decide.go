@@ -52,7 +52,7 @@ type Situation struct {
 	HasFieldsOfHelm bool
 	// MayBeHeldBack says that the object is a CRD from a chart's crds/, whose manifest an earlier apply may have skipped.
 	MayBeHeldBack bool
-	// Respelled says that a variable has changed in a way that the digest misses; see [Change.Respelled].
+	// Respelled says that a variable has changed in a way that the digest misses; see [Findings.Respelled].
 	Respelled bool
 	// Failed says that the live object has failed, and that the component is not stopped. FailedJob says that it is
 	// also a Job, and that the plan has other changes. A failed Job alone causes no apply.

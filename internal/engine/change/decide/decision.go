@@ -94,7 +94,7 @@ func presumedAction(change *Change) Action {
 			Policies:  change.Policies,
 			Digest:    change.Digest,
 			Recorded:  item,
-			Drifted:   change.Drifted,
+			Drifted:   change.AtPlan.Drifted,
 		})
 	case item == nil || item.Planned == "":
 		// The object has never been applied.
@@ -106,7 +106,7 @@ func presumedAction(change *Change) Action {
 
 	// CreateOnceDigest marks an object that is never updated. Rerun means that a Helm hook writes it in this apply.
 	applied := item.Digest == change.Digest || item.Digest == record.CreateOnceDigest
-	if applied && !change.Drifted && !change.Rerun {
+	if applied && !change.AtPlan.Drifted && !change.HookStep.Rerun {
 		return Keep
 	}
 	return Update
@@ -225,11 +225,10 @@ func (c *Change) FollowPartialWrite(partial *Change) {
 func (c *Change) SplitOffHookStep(want *component.Want, event string, isDue bool) *Change {
 	step := *c
 	step.Want = want
-	step.Event = event
-	step.Rerun = isDue
+	step.HookStep = HookStep{Event: event, Rerun: isDue}
 	// The object in the state differs from the planned one. That must not repeat a hook that an earlier attempt has
 	// already started.
-	step.Drifted = false
+	step.AtPlan.Drifted = false
 
 	if isDue && c.Action() == Adopt {
 		c.decision.action = Update

@@ -179,8 +179,8 @@ func TestDecideFromRecord(t *testing.T) {
 	} {
 		change := &Change{Want: &component.Want{Digest: "new"}, Recorded: c.item}
 		change.Policies.Update = c.update
-		change.Drifted = c.drifted
-		change.Rerun = c.rerun
+		change.AtPlan.Drifted = c.drifted
+		change.HookStep.Rerun = c.rerun
 
 		change.DecideFromRecord()
 		if got := change.Action(); got != c.want {
@@ -240,16 +240,16 @@ func TestSplitOffHookStep(t *testing.T) {
 	} {
 		want := &component.Want{}
 		rest := Assuming(c.planned, Change{Want: &component.Want{}})
-		rest.Drifted = true
+		rest.AtPlan.Drifted = true
 
 		step := rest.SplitOffHookStep(want, "pre-install", c.isDue)
-		if step.Action() != c.planned || step.Want != want || step.Drifted {
+		if step.Action() != c.planned || step.Want != want || step.AtPlan.Drifted {
 			t.Errorf("%s: the step is %+v", name, step)
 		}
-		if step.Event != "pre-install" || step.Rerun != c.isDue {
-			t.Errorf("%s: the step has the event %q, and is due: %t", name, step.Event, step.Rerun)
+		if step.HookStep != (HookStep{Event: "pre-install", Rerun: c.isDue}) {
+			t.Errorf("%s: got %+v", name, step.HookStep)
 		}
-		if rest.Action() != c.rest || rest.Want == want || !rest.Drifted {
+		if rest.Action() != c.rest || rest.Want == want || !rest.AtPlan.Drifted {
 			t.Errorf("%s: the rest is %+v", name, rest)
 		}
 	}

@@ -29,7 +29,7 @@ func TestControllersShareWhatTheyHaveExtended(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			change, written := updateOf(t, aDeployment, "", ""), objectOf(t, aDeployment, "")
-			change.Additions = []fields.Addition{{Path: fields.PathOf("/spec/list")}}
+			change.Preserved.Additions = []fields.Addition{{Path: fields.PathOf("/spec/list")}}
 			change.Live.SetManagedFields(c.before)
 			written.SetManagedFields(c.written)
 			got, changed, err := withControllers(s, change, written)

@@ -32,10 +32,10 @@ func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []stri
 
 	// ForeignKeysOf needs the manifest without the additions, which WithoutIgnored would put in.
 	withoutAdditions := *change
-	withoutAdditions.Additions = nil
+	withoutAdditions.Preserved.Additions = nil
 	// An adoption, as in the takeover of a Helm release, names only the keys in contested lists. In those, others have
 	// also changed what was applied, so the write resets them.
-	additions := slices.DeleteFunc(slices.Clone(change.Additions), func(a fields.Addition) bool {
+	additions := slices.DeleteFunc(slices.Clone(change.Preserved.Additions), func(a fields.Addition) bool {
 		return adoptsContent && !a.Contested
 	})
 	keys := fields.ForeignKeysOf(withoutAdditions.WithoutIgnored(change.Object.Object), additions)
@@ -72,7 +72,7 @@ func nulledKeys(change *decide.Change, managed *fieldpath.Set) *fieldpath.Set {
 	return fields.Filter(managed, func(path fieldpath.Path) bool {
 		// item is the position of the outermost list item with a key in the path.
 		item := slices.IndexFunc(path, func(e fieldpath.PathElement) bool { return e.Key != nil })
-		ignored := change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path)
+		ignored := change.Preserved.Fields != nil && fields.Overlaps(change.Preserved.Fields, path)
 		if item < 0 || ignored || cluster.IsMetadataOrStatus(path) {
 			return false // The field is in no such item, is left to others, or belongs to the metadata or the status.
 		}

@@ -50,7 +50,7 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 		}
 		ignored := has(change.Live.Object) && !has(notIgnored)
 		unpatched := change.IsPatch() && !has(sent)
-		filled := change.IgnoredFields != nil && change.IgnoredFields.Has(fieldpath.MakePathOrDie("spec", name))
+		filled := change.Preserved.Fields != nil && change.Preserved.Fields.Has(fieldpath.MakePathOrDie("spec", name))
 		keepsLiveValue := ignored || filled || unpatched
 		if keepsLiveValue || !mayConcern(cluster.Message(err.Cause, false), name) {
 			after[name] = before[name]

@@ -80,7 +80,7 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	ours = ours.Union(nulled)
 	own.heldByOthers = own.heldByOthers.Difference(nulled)
 
-	ignored := cmp.Or(change.IgnoredFields, fieldpath.NewSet())
+	ignored := cmp.Or(change.Preserved.Fields, fieldpath.NewSet())
 	own.ours = ours.Difference(ignored)
 	own.heldByOthers = own.heldByOthers.Union(ignored)
 	return own, nil

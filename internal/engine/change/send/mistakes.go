@@ -32,7 +32,7 @@ func explainMistakes(s *session.Access, change *decide.Change, refusal error) *f
 		return nil // The refusal has another cause.
 	}
 
-	if change.CRDChanges {
+	if change.AtPlan.Unchecked.CRDChanges {
 		return nil // The former schema would call the new fields unknown.
 	}
 	if s.Cluster == nil {

@@ -25,7 +25,7 @@ func KeepsMount(s *session.Access, change *decide.Change, mount loss.Mount) bool
 		path = fields.PathOf("/spec/volumeClaimTemplates")
 	}
 
-	if change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path) {
+	if change.Preserved.Fields != nil && fields.Overlaps(change.Preserved.Fields, path) {
 		return true
 	}
 

@@ -30,7 +30,7 @@ func ContentAfter(change *decide.Change) map[string]any {
 
 	// An update keeps the entries that controllers have added to lists and maps.
 	content := change.Object.DeepCopy().Object
-	fields.PutAdditions(content, change.Additions)
+	fields.PutAdditions(content, change.Preserved.Additions)
 
 	// An ignored field keeps its live value. If the live object lacks it, the update does not add it.
 	live := jsonvalue.ExpandAll(change.Live.Object, change.Ignored)

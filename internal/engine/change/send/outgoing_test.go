@@ -32,7 +32,7 @@ func TestWhichDigestIsSent(t *testing.T) {
 func TestWhichIgnoredFieldsAreSent(t *testing.T) {
 	for policy, want := range map[component.UpdatePolicy]string{component.UpdateSSAOverride: "ours", component.UpdateReplace: "ours theirs"} {
 		change := updateOf(t, aDeployment, "", "")
-		change.Policies.Update, change.IgnoredFields = policy, specFields("ours theirs")
+		change.Policies.Update, change.Preserved.Fields = policy, specFields("ours theirs")
 		change.Live.SetManagedFields([]metav1.ManagedFieldsEntry{managing(session.DefaultFieldManager, "ours compared"), managing("operator", "theirs")})
 		kept, err := ignoredFieldsToSend(session.New(session.Options{}), change)
 		if err != nil {

@@ -47,7 +47,7 @@ func ExistedBefore(s *session.Access, by Author, change *decide.Change) bool {
 // IsHandedOver reports whether a live object comes from a component that was replaced. If that
 // component has created the object, its successor treats the object as its own.
 func IsHandedOver(s *session.Access, change *decide.Change) bool {
-	return change.Inherited || s.OwnerLabels().IsDisowned(change.Live)
+	return change.AtPlan.Takeover.Inherited || s.OwnerLabels().IsDisowned(change.Live)
 }
 
 // keepDigest gives an outgoing object the digest of the live one, if another value would restart pods. The

@@ -37,7 +37,7 @@ func TestWhoKeepsWhichFields(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			change := updateOf(t, aDeployment, "", "")
-			change.Policies.Update, change.IgnoredFields = c.policy, specFields(c.ignored)
+			change.Policies.Update, change.Preserved.Fields = c.policy, specFields(c.ignored)
 			change.Live.SetManagedFields([]metav1.ManagedFieldsEntry{
 				managing(session.DefaultFieldManager, "applied"), managing("kubectl-edit", "edited"),
 				managing("operator", "injected"), managing("helm", "installed"),

@@ -22,8 +22,7 @@ import (
 // CRD gets the digest of its manifest. So later applies leave it alone until the manifest changes.
 func (x objectChecker) checkCRD(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	// An object can be checked more than once, as after a conflict.
-	change.CRDHeldBack = false
-	change.LiveIsNewer = false
+	change.AtPlan.HeldBack = decide.NotHeldBack
 	if !changesCRDInPlace(change) {
 		return nil, nil
 	}
@@ -36,7 +35,7 @@ func (x objectChecker) checkCRD(ctx context.Context, change *decide.Change) ([]n
 	if err := x.holdBackDowngrade(ctx, change); err != nil {
 		return nil, err
 	}
-	if change.CRDHeldBack {
+	if change.IsHeldBack() {
 		return notice.LiveCRDIsNewer(change), nil
 	}
 
@@ -82,7 +81,7 @@ func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) (
 		return nil, err
 	case mayHoldBack && report.TakesAway():
 		// This comes first, because a CRD that is held back has no effects to warn of.
-		change.CRDHeldBack = true
+		change.AtPlan.HeldBack = decide.TakesAway
 		return notice.CRDHeldBack(change, report), refuseIfHeldCRDIsNeeded(change, x.changes, report)
 	case question == stored.AllEffects:
 		return notice.StoredObjects(change, report), nil

@@ -128,7 +128,8 @@ func deferAbsent(problems []error) (rest []error, notices []notice.Notice) {
 		objectErr, _ := errors.AsType[*fault.ObjectError](problem)
 		if absent, ok := errors.AsType[absentDependency](problem); ok {
 			// The warning needs only the ID of the dependent object, and the reason.
-			unchecked := &decide.Change{Want: &component.Want{ID: objectErr.ID}, Unchecked: absent.Error()}
+			unchecked := &decide.Change{Want: &component.Want{ID: objectErr.ID}}
+			unchecked.AtPlan.Unchecked.Reason = absent.Error()
 			notices = append(notices, notice.Unchecked([]*decide.Change{unchecked})...)
 		} else {
 			rest = append(rest, problem)

@@ -25,7 +25,7 @@ import (
 // dryRunner lets the API server try the changes of one component.
 //
 // A refusal is no error if the run may still resolve it, for example by granting a permission. The
-// change then counts as unchecked: [decide.Change.Unchecked] gets the reason, for a warning.
+// change then counts as unchecked: [decide.Unchecked] gets the reason, for a warning.
 type dryRunner struct {
 	access *session.Access
 	// peers tells which CRDs the components of this Terraform run change.
@@ -96,36 +96,36 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	case cluster.NotServed:
 		// Managed means that the component itself installs the kind, so there is nothing to warn of.
 		if !change.Managed {
-			change.Unchecked = "its kind is not served yet"
-			change.Unserved = true
+			change.AtPlan.Unchecked.Reason = "its kind is not served yet"
+			change.AtPlan.Unchecked.Unserved = true
 		}
 		return nil
 
 	case cluster.NamespaceMissing:
 		// If the apply creates the namespace, there is nothing to warn of.
 		if !t.bringsNamespace(change.ID.Namespace) {
-			change.Unchecked = namespaceMissing(change.ID.Namespace)
+			change.AtPlan.Unchecked.Reason = namespaceMissing(change.ID.Namespace)
 		}
 		return nil
 
 	case cluster.NamespaceTerminating:
 		// By the time of the apply, the namespace may be gone, so that it can be created again.
-		change.Unchecked = fmt.Sprintf("namespace %q is being deleted", change.ID.Namespace)
+		change.AtPlan.Unchecked.Reason = fmt.Sprintf("namespace %q is being deleted", change.ID.Namespace)
 		return nil
 
 	case cluster.Forbidden, cluster.Webhook, cluster.Transient:
 		// Another resource may grant the permission, or start the webhook that does not answer.
-		change.Unchecked = t.access.ServerText(change.ID, err)
+		change.AtPlan.Unchecked.Reason = t.access.ServerText(change.ID, err)
 		// A plan with read-only permissions needs this to give one warning, instead of one for each object.
 		if cluster.ReasonOf(err) == cluster.Forbidden {
-			change.Forbidden = &fault.ServerError{Text: change.Unchecked, Cause: err}
+			change.AtPlan.Unchecked.Forbidden = &fault.ServerError{Text: change.AtPlan.Unchecked.Reason, Cause: err}
 		}
 		return nil
 	}
 
 	if cluster.LacksDryRun(err) {
 		// Some webhooks and aggregated API servers refuse every dry run, but accept the real request.
-		change.Unchecked = t.access.ServerText(change.ID, err)
+		change.AtPlan.Unchecked.Reason = t.access.ServerText(change.ID, err)
 		return nil
 	}
 	if t.isRefusedByOldCRD(change, err) {
@@ -133,7 +133,7 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 		return nil
 	}
 	if t.deferReason != "" {
-		change.Unchecked = t.deferReason
+		change.AtPlan.Unchecked.Reason = t.deferReason
 		return nil
 	}
 
@@ -187,7 +187,7 @@ func (t dryRunner) tryCreate(
 	if t.absentNamespaces.Has(change.ID.Namespace) {
 		// Kubernetes itself creates some objects in each new namespace, such as the ServiceAccount
 		// "default". The apply may find such an object, or be faster.
-		change.CreateOrAdopt = object.ComesWithNamespace(change.ID.Kind, change.ID.Name)
+		change.AtPlan.Takeover.CreateOrAdopt = object.ComesWithNamespace(change.ID.Kind, change.ID.Name)
 		// The API server validates nothing in a missing namespace, so "default" (trialNamespace) stands in.
 		return nil, nil, t.tryInOtherNamespace(ctx, change)
 	}
@@ -234,7 +234,7 @@ func (t dryRunner) tryCreate(
 func (t dryRunner) readAfterRefusal(
 	ctx context.Context, change *decide.Change, refusal error,
 ) (*unstructured.Unstructured, error) {
-	if err := t.judgeRefusal(change, refusal); err != nil || change.Unchecked == "" {
+	if err := t.judgeRefusal(change, refusal); err != nil || change.AtPlan.Unchecked.Reason == "" {
 		// Either the refusal is an error, or judgeRefusal has found nothing to warn of. Then the component
 		// still has to create the object's kind or namespace, so the object cannot exist.
 		return nil, err
@@ -244,15 +244,15 @@ func (t dryRunner) readAfterRefusal(
 	switch reason := cluster.ReasonOf(err); {
 	case live != nil:
 		// There will be no create, so forget what judgeRefusal has noted about it.
-		change.Unchecked = ""
-		change.CRDChanges = false
-		change.Forbidden = nil
+		change.AtPlan.Unchecked.Reason = ""
+		change.AtPlan.Unchecked.CRDChanges = false
+		change.AtPlan.Unchecked.Forbidden = nil
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return nil, err // The connection has failed, which ends the plan.
 	case err != nil:
 		// The run may resolve this refusal, too. Only the apply can then tell whether the object exists.
-		change.CreateOrAdopt = true
-		change.Unchecked = strings.TrimSpace(change.Unchecked) + " (whether it already exists is not known)"
+		change.AtPlan.Takeover.CreateOrAdopt = true
+		change.AtPlan.Unchecked.Reason = strings.TrimSpace(change.AtPlan.Unchecked.Reason) + " (whether it already exists is not known)"
 	}
 	return live, nil
 }
@@ -338,7 +338,7 @@ func (t dryRunner) isRefusedByOldCRD(change *decide.Change, err error) bool {
 
 // deferToNewCRD marks a change as unchecked, because only the current CRD has refused it.
 func (t dryRunner) deferToNewCRD(change *decide.Change, refusal error) {
-	change.CRDChanges = true
-	change.Unchecked = "its CRD changes in the same run, and the current CRD does not allow the object: " +
+	change.AtPlan.Unchecked.CRDChanges = true
+	change.AtPlan.Unchecked.Reason = "its CRD changes in the same run, and the current CRD does not allow the object: " +
 		t.access.ServerText(change.ID, refusal)
 }

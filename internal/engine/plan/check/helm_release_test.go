@@ -18,7 +18,8 @@ func TestAdviceForAnInstalledRelease(t *testing.T) {
 	for manager, safe := range map[string]bool{"helm": true, "terraform-provider-helm_v2.17.0_x5": false} {
 		live := &unstructured.Unstructured{}
 		live.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: "kube-controller-manager"}, {Manager: manager}})
-		changes := []*decide.Change{{Want: &component.Want{}, Live: live, HelmRelease: "shop/web"}}
+		changes := []*decide.Change{{Want: &component.Want{}, Live: live}}
+		changes[0].AtPlan.Takeover.HelmRelease = "shop/web"
 		said := errors.Join(releaseProblems(t.Context(), nil, component.Component{Namespace: "shop", Name: "web"}, nil, changes)...).Error()
 		imports, adopts := strings.Contains(said, "terraform import component.NAME helm:shop/web"), strings.Contains(said, "adoption_policy")
 		if !strings.Contains(said, "moved block") || imports != safe || adopts != safe {
@@ -44,7 +45,8 @@ func TestAdviceForTheReplacementOfAnImportedRelease(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			changes := []*decide.Change{{Want: &component.Want{}, Live: &unstructured.Unstructured{}, HelmRelease: c.release}}
+			changes := []*decide.Change{{Want: &component.Want{}, Live: &unstructured.Unstructured{}}}
+			changes[0].AtPlan.Takeover.HelmRelease = c.release
 			wantText(t, textOf(errors.Join(releaseProblems(t.Context(), nil, web, c.replaced, changes)...)), c.want)
 		})
 	}

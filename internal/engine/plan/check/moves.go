@@ -90,7 +90,7 @@ func (o *owners) checkCreate(change *decide.Change) error {
 	at := moves.ObjectOf(o.Owner, change.ID)
 	takesFromOthers := change.Policies.Adoption == component.AdoptAlways
 	if takesFromOthers && o.Peers.Moves.Gainer(at, o.Owner.ID) != "" {
-		change.CreateOrAdopt = true // The other component may create it first.
+		change.AtPlan.Takeover.CreateOrAdopt = true // The other component may create it first.
 	}
 
 	// The second component shares a CRD with the first. With if-absent, it leaves any object to the first.

@@ -221,8 +221,8 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	// In these cases, there is no write of the live object to try.
 	switch {
 	case err != nil,
-		change.HelmRelease != "",         // An installed Helm release has it, which the plan refuses later.
-		change.Action() == decide.Create, // The replacement of the component deletes the live object first.
+		change.AtPlan.Takeover.HelmRelease != "", // An installed Helm release has it, which the plan refuses later.
+		change.Action() == decide.Create,         // The replacement of the component deletes the live object first.
 		change.Action() == decide.Keep,
 		change.Action() == decide.Await: // It stays somebody else's, as with the reconcile policy if-absent.
 		return notices, err
@@ -237,7 +237,7 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	// or if the live one is newer. It then gets only the ownership labels, so a dry run of its
 	// manifest would tell nothing. The plan still announces its adoption.
 	crdNotices, err := x.checkCRD(ctx, change)
-	if err != nil || change.CRDHeldBack {
+	if err != nil || change.IsHeldBack() {
 		adoption := notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, false)
 		return slices.Concat(notices, crdNotices, adoption), err
 	}
@@ -253,7 +253,7 @@ func (x objectChecker) checkUnknown(ctx context.Context, change *decide.Change) 
 	if change.ID.GroupKind() == crd.Kind {
 		// A component can use a CRD that belongs to another, as when a chart is installed twice.
 		// Whether it may depends on the content, which is unknown.
-		change.CreateOrAdopt = true
+		change.AtPlan.Takeover.CreateOrAdopt = true
 		return nil, nil
 	}
 
@@ -263,7 +263,7 @@ func (x objectChecker) checkUnknown(ctx context.Context, change *decide.Change) 
 		live, err := x.access.Get(ctx, change.Type, change.ID)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
 			// The run may still grant the permission. If it does not, the apply reports that.
-			change.CreateOrAdopt = true
+			change.AtPlan.Takeover.CreateOrAdopt = true
 			return nil, nil
 		}
 		if err != nil {

@@ -32,12 +32,12 @@ func (c ComponentFacts) Situation(
 		Ownership:    ownership,
 		Policies:     change.Policies,
 		Digest:       change.Digest,
-		Rerun:        change.Rerun,
+		Rerun:        change.HookStep.Rerun,
 		UnlessExists: change.UnlessExists,
 		Recorded:     change.Recorded,
 		// A missing object also differs from the state, but Ownership already says that it is absent.
-		Drifted:       change.Drifted && change.Live != nil,
-		Respelled:     change.Respelled,
+		Drifted:       change.AtPlan.Drifted && change.Live != nil,
+		Respelled:     change.AtPlan.Respelled,
 		MayBeHeldBack: change.Origin.Folder == object.ChartCRDs,
 		// Failed can make a Job run again. A stopped component must not do that, because the Job may need its pods.
 		Failed: !c.Stopped && diagnosis.HasFailed(change.Live),

@@ -26,7 +26,7 @@ func markStaleHooks(ownerLabels component.OwnerLabels, base record.Baseline, nex
 	}
 
 	for _, change := range changes {
-		isDueHook := change.Hook != nil && change.Rerun
+		isDueHook := change.Hook != nil && change.HookStep.Rerun
 		isOurs := change.Live != nil && ownerLabels.OwnerOf(change.Live).Hash == base.Owner.Hash
 		if !isDueHook || !isOurs || !next.isNewFor(change, base.Record) {
 			continue

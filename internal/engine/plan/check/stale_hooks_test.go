@@ -40,7 +40,7 @@ func TestWhichHookObjectsAreStale(t *testing.T) {
 			prepare: func(s *scene) { s.hook.Policies.Reconcile = component.ReconcileOnce },
 		},
 		"the record is lost":      {next: newRevision, prepare: func(s *scene) { s.base.Record = nil }},
-		"the hook is not due":     {next: newRevision, prepare: func(s *scene) { s.hook.Rerun = false }},
+		"the hook is not due":     {next: newRevision, prepare: func(s *scene) { s.hook.HookStep.Rerun = false }},
 		"the object has no owner": {next: newRevision, prepare: func(s *scene) { s.hook.Live.SetLabels(nil) }},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -53,7 +53,7 @@ func TestWhichHookObjectsAreStale(t *testing.T) {
 			s := scene{
 				base: record.NewBaseline(record.Found{Record: rec, Owner: owner}, &record.Prior{}),
 				next: c.next,
-				hook: &decide.Change{Want: want, Live: live, Recorded: recorded, Rerun: true},
+				hook: &decide.Change{Want: want, Live: live, Recorded: recorded, HookStep: decide.HookStep{Rerun: true}},
 			}
 			if c.prepare != nil {
 				c.prepare(&s)

@@ -46,7 +46,7 @@ func (x objectChecker) recheckVanished(
 	namespaces := map[string]bool{}
 	for _, change := range changes {
 		// If the create is unchecked, the object may exist after all.
-		absent := change.Action() == decide.Create && change.Unchecked == ""
+		absent := change.Action() == decide.Create && change.AtPlan.Unchecked.Reason == ""
 		switch change.ID.GroupKind() {
 		case crd.Kind:
 			types[crd.DefinedKind(change.Object)] = absent

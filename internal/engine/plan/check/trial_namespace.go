@@ -51,7 +51,7 @@ func MissingNamespaces(ctx context.Context, s *session.Access, changes []*decide
 func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Change) error {
 	if !t.bringsNamespace(change.ID.Namespace) {
 		// The apply does not create the namespace, so the plan warns. The object is validated all the same.
-		change.Unchecked = namespaceMissing(change.ID.Namespace)
+		change.AtPlan.Unchecked.Reason = namespaceMissing(change.ID.Namespace)
 	}
 
 	key := t.cacheKey(change, trialNamespace)

@@ -69,10 +69,10 @@ func checkUnserved(
 	}
 
 	change.CreateUnserved()
-	change.Unchecked = notServed.Error()
-	change.Unserved = true
+	change.AtPlan.Unchecked.Reason = notServed.Error()
+	change.AtPlan.Unchecked.Unserved = true
 	// Whoever provides the kind may also create the object.
-	change.CreateOrAdopt = true
+	change.AtPlan.Takeover.CreateOrAdopt = true
 	return requireOperator(peers, c, change, notServed)
 }
 
@@ -152,5 +152,5 @@ func MergeNotServed(problems []error) []error {
 func keepsType(change *decide.Change) bool {
 	adopted := change.Action() == decide.Adopt && changesCRDInPlace(change)
 	adoptedAsItIs := adopted && reflect.DeepEqual(crd.Versions(change.Live), crd.Versions(change.Object))
-	return change.CRDHeldBack || adoptedAsItIs
+	return change.IsHeldBack() || adoptedAsItIs
 }

@@ -14,11 +14,11 @@ func uncheckedObjects(ctx context.Context, f *findings) []notice.Notice {
 	var unchecked []*decide.Change
 	for _, change := range f.changeSet.Changes {
 		switch {
-		case change.Unchecked == "":
+		case change.AtPlan.Unchecked.Reason == "":
 			// The dry run has passed, or there was nothing to try.
-		case change.NeedsFirst != nil, f.getsFittingCRD(ctx, change):
+		case change.AtPlan.Unchecked.NeedsFirst != nil, f.getsFittingCRD(ctx, change):
 			// The run itself brings what the object needs.
-		case change.Forbidden != nil && !change.CreateOrAdopt && f.readOnly != nil:
+		case change.AtPlan.Unchecked.Forbidden != nil && !change.AtPlan.Takeover.CreateOrAdopt && f.readOnly != nil:
 			// The one warning about read-only permissions covers it, unless the plan cannot even tell whether it
 			// exists.
 		default:
@@ -38,7 +38,7 @@ func (f *findings) getsFittingCRD(ctx context.Context, change *decide.Change) bo
 
 	// Unserved means that the cluster lacks the kind, and CRDChanges that the present CRD has refused the object.
 	own := slices.ContainsFunc(f.changeSet.Changes, func(other *decide.Change) bool { return other.Object == newCRD })
-	ownCRDChanges := change.CRDChanges && own
-	crdComesFirst := change.Unserved || ownCRDChanges
+	ownCRDChanges := change.AtPlan.Unchecked.CRDChanges && own
+	crdComesFirst := change.AtPlan.Unchecked.Unserved || ownCRDChanges
 	return crdComesFirst && stored.Accepts(ctx, newCRD, change.Object)
 }

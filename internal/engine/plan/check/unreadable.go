@@ -41,7 +41,7 @@ func (x objectChecker) ifReadable(
 
 	// The apply reads the object, and decides again. Until then, the plan goes by the record.
 	change.DecideFromRecord()
-	change.Unchecked = "its kind cannot be read now: " + x.access.ServerText(change.ID, err)
+	change.AtPlan.Unchecked.Reason = "its kind cannot be read now: " + x.access.ServerText(change.ID, err)
 	return nil, nil
 }
 

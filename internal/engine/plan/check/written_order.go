@@ -30,7 +30,7 @@ func (x objectChecker) checkDenied(ctx context.Context, change *decide.Change, p
 		return nil, problem
 	}
 
-	change.NeedsFirst = &first.ID
+	change.AtPlan.Unchecked.NeedsFirst = &first.ID
 	denial := x.access.ServerText(change.ID, problem)
 	notices, err := x.checkDeferred(ctx, change, denial)
 	return append(notices, notice.DeniedForNow(change, denial)...), err

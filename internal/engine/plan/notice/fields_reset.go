@@ -33,13 +33,13 @@ func FieldsReset(
 	s *session.Access, rec *record.Record, change *decide.Change, toRemove *fieldpath.Set, remaining *typed.TypedValue,
 ) []Notice {
 	printed := *change
-	if change.OnlyLabelled {
+	if change.AtPlan.Takeover.OnlyLabelled {
 		// The takeover of a Helm release has only labelled the object, and left its fields with Helm. The values of
 		// the release are gone with its records, so nothing says which of these fields are secret.
 		printed.Privacy.NoValues = true
 	}
 
-	isTakeover := change.OnlyLabelled || observe.BelongsToRelease(s, change.Live, rec)
+	isTakeover := change.AtPlan.Takeover.OnlyLabelled || observe.BelongsToRelease(s, change.Live, rec)
 	linesOf := func(lost *fieldpath.Set) []string {
 		differences := display.ViewOf(s.OwnerLabels(), &printed).
 			FieldDifferences(lost, change.Live, display.ObjectOf(remaining))

@@ -249,7 +249,7 @@ func handlingOfWrite(change *decide.Change, differs map[string]bool) handling {
 		return 0
 	case change.Live == nil:
 		return created
-	case differs[change.ID.String()], change.Action() == decide.Recreate, change.Drifted && change.Recorded != nil:
+	case differs[change.ID.String()], change.Action() == decide.Recreate, change.AtPlan.Drifted && change.Recorded != nil:
 		// Drifted means that the state differs from the plan, so it also covers a changed manifest. It says nothing
 		// about an object that is new in the component, and so has no entry in the record.
 		return overwritten

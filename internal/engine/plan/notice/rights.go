@@ -157,10 +157,10 @@ func Untried(s *session.Access, p preview.Preview, changes []*decide.Change) []N
 	for _, change := range changes {
 		// Forbidden is set if the API server has refused the dry run, because the user may not write the object.
 		// A write that the plan does not announce is due to the reapply interval, which recreates nothing.
-		if change.Forbidden != nil && mayBeRecreated(s, change) && p.AnnouncesWrite(change.Key) {
+		if change.AtPlan.Unchecked.Forbidden != nil && mayBeRecreated(s, change) && p.AnnouncesWrite(change.Key) {
 			recreated = append(recreated, change.ID.String())
 		}
-		if change.Forbidden != nil && change.MayLoseFields {
+		if change.AtPlan.Unchecked.Forbidden != nil && change.AtPlan.Unchecked.MayLoseFields {
 			losing = append(losing, change.ID.String())
 		}
 	}

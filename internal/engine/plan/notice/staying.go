@@ -32,7 +32,7 @@ func ValuesThatStay(s *session.Access, change *decide.Change, found send.Predict
 
 	// Filled are the fields in which the update keeps the cluster's value. One of them is the size of a PVC that has
 	// grown, because a volume cannot shrink.
-	for _, pointer := range change.Filled {
+	for _, pointer := range change.Preserved.Filled {
 		if !strings.HasSuffix(pointer, "/storage") {
 			continue
 		}

@@ -39,7 +39,7 @@ func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]str
 		if change.ReplacesLeftover() && !terminating {
 			p.Changes[change.Key] = overview.Entry{Verb: overview.RanAgain, Apply: p.Apply}.String()
 		}
-		p.CreateOrAdopt[change.Key] = change.CreateOrAdopt
+		p.CreateOrAdopt[change.Key] = change.AtPlan.Takeover.CreateOrAdopt
 	}
 
 	p.Summary = p.countsWith(nil).String()

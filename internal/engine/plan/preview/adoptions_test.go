@@ -11,6 +11,8 @@ import (
 )
 
 func TestAdoptionsArePlannedValues(t *testing.T) {
+	var cannotTell decide.Change
+	cannotTell.AtPlan.Takeover.CreateOrAdopt = true
 	for name, c := range map[string]struct {
 		entry, approved string
 		change          *decide.Change
@@ -20,12 +22,12 @@ func TestAdoptionsArePlannedValues(t *testing.T) {
 		"an object that does not exist": {entry: "created (2)", change: decide.Assuming(decide.Create, decide.Change{}), want: "created (2)"},
 		"an object that exists":         {entry: "created (2)", change: decide.Assuming(decide.Adopt, decide.Change{}), want: "adopted (2)"},
 		"a shared definition":           {entry: "created (2)", change: decide.Assuming(decide.Keep, decide.Change{}), want: "created (2)"},
-		"the plan cannot tell":          {entry: "created (2)", change: decide.Assuming(decide.Create, decide.Change{CreateOrAdopt: true})},
+		"the plan cannot tell":          {entry: "created (2)", change: decide.Assuming(decide.Create, cannotTell)},
 		"an object of an earlier apply": {
-			entry: "created (1)", change: decide.Assuming(decide.Adopt, decide.Change{CreateOrAdopt: true}), want: "created (1)",
+			entry: "created (1)", change: decide.Assuming(decide.Adopt, cannotTell), want: "created (1)",
 		},
 		"an object that was deleted since the plan": {
-			entry: "created (2)", approved: "adopted (2)", change: decide.Assuming(decide.Create, decide.Change{CreateOrAdopt: true}), want: "adopted (2)",
+			entry: "created (2)", approved: "adopted (2)", change: decide.Assuming(decide.Create, cannotTell), want: "adopted (2)",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -19,6 +19,8 @@ func firstPlan(want *component.Want, text string) Preview {
 }
 
 func TestTheOverviewIsKnownOnlyIfAdoptionsAre(t *testing.T) {
+	var cannotTell decide.Change
+	cannotTell.AtPlan.Takeover.CreateOrAdopt = true
 	for name, test := range map[string]struct {
 		change        *decide.Change
 		summary, want string
@@ -30,7 +32,7 @@ func TestTheOverviewIsKnownOnlyIfAdoptionsAre(t *testing.T) {
 			"Overview: 1 to adopt\nAdopted: A a; only the plan's warnings show what the adoption overwrites\n", true,
 		},
 		"the plan cannot tell": {
-			decide.Assuming(decide.Adopt, decide.Change{CreateOrAdopt: true}), "1 to adopt", "Overview: 1 to create or adopt\nNew: A a\n", false,
+			decide.Assuming(decide.Adopt, cannotTell), "1 to adopt", "Overview: 1 to create or adopt\nNew: A a\n", false,
 		},
 	} {
 		test.change.Want = &component.Want{Key: "A/a"}

@@ -173,7 +173,7 @@ func TestDecideFromRecord(t *testing.T) {
 		"a changed one":            {item: &record.Item{Planned: "{}", Digest: "old"}, want: Update},
 		"a drifted one":            {item: applied, drifted: true, want: Update},
 		"one that a hook writes":   {item: applied, rerun: true, want: Update},
-		"one of others":            {item: &record.Item{Planned: "{}", OwnedByOthers: true}, want: Await},
+		"one of others":            {item: &record.Item{Planned: "{}", Traits: record.Traits{OwnedByOthers: true}}, want: Await},
 		"a new patch":              {update: component.UpdatePatch, want: Patch},
 		"an applied patch":         {item: applied, update: component.UpdatePatch, want: Keep},
 	} {

@@ -234,7 +234,8 @@ func (t dryRunner) tryCreate(
 func (t dryRunner) readAfterRefusal(
 	ctx context.Context, change *decide.Change, refusal error,
 ) (*unstructured.Unstructured, error) {
-	if err := t.judgeRefusal(change, refusal); err != nil || change.AtPlan.Unchecked.Reason == "" {
+	unchecked := &change.AtPlan.Unchecked
+	if err := t.judgeRefusal(change, refusal); err != nil || unchecked.Reason == "" {
 		// Either the refusal is an error, or judgeRefusal has found nothing to warn of. Then the component
 		// still has to create the object's kind or namespace, so the object cannot exist.
 		return nil, err
@@ -244,15 +245,15 @@ func (t dryRunner) readAfterRefusal(
 	switch reason := cluster.ReasonOf(err); {
 	case live != nil:
 		// There will be no create, so forget what judgeRefusal has noted about it.
-		change.AtPlan.Unchecked.Reason = ""
-		change.AtPlan.Unchecked.CRDChanges = false
-		change.AtPlan.Unchecked.Forbidden = nil
+		unchecked.Reason = ""
+		unchecked.CRDChanges = false
+		unchecked.Forbidden = nil
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return nil, err // The connection has failed, which ends the plan.
 	case err != nil:
 		// The run may resolve this refusal, too. Only the apply can then tell whether the object exists.
 		change.AtPlan.Takeover.CreateOrAdopt = true
-		change.AtPlan.Unchecked.Reason = strings.TrimSpace(change.AtPlan.Unchecked.Reason) + " (whether it already exists is not known)"
+		unchecked.Reason = strings.TrimSpace(unchecked.Reason) + " (whether it already exists is not known)"
 	}
 	return live, nil
 }

@@ -120,9 +120,10 @@ func (x objectChecker) recheckRefused(
 
 	for i, change := range changes {
 		// The refusal may be about an object that this apply writes first, or else about one of another component.
-		change.AtPlan.Unchecked.NeedsFirst = findResolvingWrite(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix)
-		if change.AtPlan.Unchecked.NeedsFirst != nil {
-			reason := "it needs " + change.AtPlan.Unchecked.NeedsFirst.String() + ", which the apply writes first"
+		first := findResolvingWrite(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix)
+		change.AtPlan.Unchecked.NeedsFirst = first
+		if first != nil {
+			reason := "it needs " + first.String() + ", which the apply writes first"
 			notices[i], problems[i] = x.checkDeferred(ctx, change, reason)
 		} else if refusal, ok := errors.AsType[*fault.ServerError](problems[i]); ok && dependsOnOthers(refusal) {
 			awaitPlans()

@@ -16,5 +16,6 @@ var topicDeniedForNow = &topic{
 // DeniedForNow quotes a denial by admission that an earlier write of the apply may end.
 func DeniedForNow(change *decide.Change, denial string) []Notice {
 	return noticeOf(topicDeniedForNow,
-		fmt.Sprintf(" %s, applied after %s: %s", change.ID, change.AtPlan.Unchecked.NeedsFirst, strings.TrimSpace(denial)))
+		fmt.Sprintf(" %s, applied after %s: %s",
+			change.ID, change.AtPlan.Unchecked.NeedsFirst, strings.TrimSpace(denial)))
 }

@@ -85,6 +85,8 @@ func (r *Renderer) Render(ctx context.Context, in spec.Input) (_ *spec.Output, e
 
 	// The order is the precedence of the formats: a chart, then templates, then a kustomization or plain YAML.
 	switch {
+	case src.IsChart() && in.Early != nil:
+		return &spec.Output{Evaluation: helm.EvaluateEarly(&r.charts, in, src)}, nil
 	case src.IsChart() && in.Helm.Examine != nil:
 		// The caller wants no objects, only the keys of the values that have no effect.
 		unused, err := helm.UnusedValues(ctx, &r.charts, in, src)

@@ -24,6 +24,15 @@
 // On Linux, the limits of a container (cgroup v1 or v2) count if they are lower than those of the machine. A
 // CPU limit below two counts as two cores, and GOMAXPROCS overrides the number. An idle process returns its
 // unused memory after a second, and ends after 30 seconds.
+//
+// # Early evaluations
+//
+// A plan evaluates a chart twice: for two revisions, or with and without a suspect value. If the first evaluation is
+// slow, early.go starts the second in another process, with limits of its own. It only takes an idle slot and core,
+// and is killed when a rendering needs them, or when the request ends.
+//
+// A rendering waits for it only in place of exactly the same evaluation. If it has failed, tried a lookup or generated
+// a value, the rendering evaluates the templates itself. So no output depends on timing.
 package sandbox
 
 import (
@@ -85,6 +94,8 @@ type Limits struct {
 	Processes, Cores int
 	// Idle is the time after which an unused process is ended.
 	Idle time.Duration
+	// Slow is the time after which the evaluation of a small chart asks for an early one; see [spec.Next].
+	Slow time.Duration
 }
 
 // defaultLimits are far above the needs of the largest public charts.
@@ -95,6 +106,7 @@ var defaultLimits = Limits{
 	Processes: 4,
 	Cores:     4,
 	Idle:      30 * time.Second,
+	Slow:      100 * time.Millisecond,
 }
 
 // LimitError means that a rendering has exceeded a limit.
@@ -120,3 +132,6 @@ func Render(ctx context.Context, in Input) (*spec.Output, error) { return shared
 
 // Renderings returns how often [Render] was called.
 func Renderings() int64 { return sharedPool().renderings.Load() }
+
+// EarlyResults returns how often a rendering has got the result of an early evaluation.
+func EarlyResults() int64 { return sharedPool().early.used.Load() }

@@ -12,7 +12,8 @@
 //   - renderRevision: once for each exported value that turns out to be unknown.
 //   - [Previewer.Build]: once, if templates omit one of their own CRDs because its kind exists.
 //
-// kube_version.go decides whether a new version of Kubernetes begins a revision.
+// kube_version.go decides whether a new version of Kubernetes begins a revision. outlook.go announces the second
+// rendering with the first, so that a slow chart is evaluated for both at the same time.
 //
 // # Other loops
 //

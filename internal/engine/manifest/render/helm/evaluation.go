@@ -7,7 +7,9 @@ import (
 	"unique"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 // evaluation is the result of one run of a chart's templates.
@@ -79,6 +81,9 @@ const cachedEvaluations = 4
 // the release and the answers to lookups. One that has failed is never reused. Nor is one that has generated a value,
 // because the next would generate another.
 func (r *release) reuseOrEvaluate(now time.Time) (*evaluation, error) {
+	next := r.next
+	r.next = nil
+
 	cached := r.chart.evaluations
 	for _, e := range cached {
 		if e.observed.holdFor(r) {
@@ -86,7 +91,7 @@ func (r *release) reuseOrEvaluate(now time.Time) (*evaluation, error) {
 		}
 	}
 
-	e, err := r.evaluate(now)
+	e, err := r.takeEarlyOrEvaluate(now, next)
 	if err == nil && e.sessionWithNewValues == nil {
 		// The new evaluation comes first, and the oldest is dropped if the cache is full.
 		r.chart.evaluations = slices.Insert(cached[:min(len(cached), cachedEvaluations-1)], 0, e)
@@ -94,8 +99,25 @@ func (r *release) reuseOrEvaluate(now time.Time) (*evaluation, error) {
 	return e, err
 }
 
-// evaluate runs the templates once. If they fail, it also returns what they have observed until then.
-func (r *release) evaluate(now time.Time) (*evaluation, error) {
+// takeEarlyOrEvaluate is like [release.evaluate], but takes the result of an early evaluation if there is one. If it
+// has to evaluate slow templates itself, it asks for an early evaluation of next, which may be nil.
+func (r *release) takeEarlyOrEvaluate(now time.Time, next *spec.Next) (*evaluation, error) {
+	if e := r.takeEarly(); e != nil {
+		return e, nil
+	}
+
+	stopAsking := r.askEarlyIfSlow(next)
+	defer stopAsking()
+	return r.evaluate(now, func(query lookup.Query) (map[string]any, error) {
+		// An early evaluation would end at this lookup, and a slow cluster makes no slow chart.
+		stopAsking()
+		return r.in.Lookup.Ask(query)
+	})
+}
+
+// evaluate runs the templates once, with find for their lookups. If they fail, it also returns what they have observed
+// until then.
+func (r *release) evaluate(now time.Time, find lookup.Func) (*evaluation, error) {
 	// The session answers calls such as randAlphaNum with stored values, or generates new ones.
 	session := generate.NewSession(r.in.Generated, now, slices.Collect(maps.Keys(r.templates.texts)), r.formerIdentities)
 	session.Avoid(r.in.Unlike)
@@ -105,7 +127,7 @@ func (r *release) evaluate(now time.Time) (*evaluation, error) {
 	}
 
 	e := &evaluation{observed: observationsOf(r), output: map[string]unique.Handle[string]{}}
-	cluster := lookupProvider{lookup: e.observed.watch(r.in.Lookup)}
+	cluster := lookupProvider{lookup: e.observed.watch(find)}
 	if r.templates.texts != nil {
 		// The templates are rewritten, and reach the session through the function lookup.
 		cluster.helpers = r.cache.helpers(session, r.templates.watchOnly)

@@ -40,6 +40,8 @@ type Output struct {
 	Unused []string
 	// UnusedValues are the keys of [Helm.Examine] that have no effect, in the order of their paths.
 	UnusedValues []UnusedValue
+	// Evaluation is the result of [Input.Early]; nil if it is of no use.
+	Evaluation *Evaluation
 	// DeclaresValues means that the defaults of a chart account for all keys of the values, so none needs to be examined.
 	DeclaresValues bool
 	// ChartName and ChartVersion are the name and the version of the Helm chart. They are empty for

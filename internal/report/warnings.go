@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 // warningsAbout returns the warnings of a component. Terraform gives no address to those of an import's refresh, so
@@ -30,9 +31,9 @@ func concernsOf(warnings []Message) (concerns []overview.Concern) {
 		// Some warnings rank higher: pods lose their volume, a former tool such as Flux can delete the objects, or
 		// clients lose the application. For the data that the apply itself deletes, see [Component.allConcerns].
 		switch overview.ThreatOf(m.Summary) {
-		case overview.ThreatLostVolume, overview.ThreatFormerTool:
+		case threat.LostVolume, threat.FormerTool:
 			concern.Risk = overview.RiskData
-		case overview.ThreatOutage:
+		case threat.Outage:
 			concern.Risk = overview.RiskDowntime
 		}
 		if !slices.Contains(concerns, concern) {

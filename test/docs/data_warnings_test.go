@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 func TestTroubleshootingHasTheRankedWarnings(t *testing.T) {
 	const page = "templates/guides/troubleshooting.md.tmpl"
 	for _, warning := range overview.RankedWarnings {
 		heading := "A plan warns about data"
-		if warning.Threat == overview.ThreatOutage {
+		if warning.Threat == threat.Outage {
 			heading = "A plan warns about an outage"
 		}
 		_, rest, _ := strings.Cut(readFile(t, page), "# "+heading+"\n")

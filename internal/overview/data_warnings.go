@@ -40,6 +40,3 @@ func ThreatOf(title string) threat.Kind {
 	}
 	return threat.None
 }
-
-// WarnsOfLostVolumes reports whether a title has [threat.LostVolume]. Plans print such warnings first.
-func WarnsOfLostVolumes(title string) bool { return ThreatOf(title) == threat.LostVolume }

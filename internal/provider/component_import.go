@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 // helmImportPrefix is the prefix of import IDs that take over a Helm release.
@@ -102,9 +103,12 @@ func warnOfHelmRelease(ctx context.Context, state componentModel, private privat
 	if state.Cluster.ValueString() != "" { // A moved block works only in the main cluster.
 		advice = "Make sure that a removed block with destroy = false forgets the helm_release."
 	}
-	diags.AddWarning("A helm_release can uninstall the imported release "+state.ID.ValueString(),
-		"Terraform has installed this release. If a state still has its helm_release, destroying that resource would uninstall the release "+
-			"and delete its objects. Do not apply a plan that destroys it.\n\n"+advice)
+	addWarnings(diags, []fault.Warning{{
+		Title: "A helm_release can uninstall the imported release " + state.ID.ValueString(),
+		Lines: []string{"Terraform has installed this release. If a state still has its helm_release, destroying that resource would uninstall the release " +
+			"and delete its objects. Do not apply a plan that destroys it.\n\n" + advice},
+		Threat: threat.FormerTool,
+	}})
 }
 
 // refuseRenamedRelease reports an error for a component whose state has a Helm release that is not taken over yet,

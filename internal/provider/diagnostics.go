@@ -89,13 +89,6 @@ func sourceTitle(err error) string {
 	return "The source cannot be rendered"
 }
 
-// addWarnings reports warnings of the engine. [wording.Wrappable] decides which of their lines Terraform wraps.
-func addWarnings(diags *diag.Diagnostics, warnings []fault.Warning) {
-	for _, warning := range warnings {
-		diags.AddWarning(warning.Title, strings.Join(warning.Lines, "\n"))
-	}
-}
-
 // firstLine returns the cause of an error, without the advice.
 func firstLine(err error) string {
 	line, _, _ := strings.Cut(err.Error(), "\n")

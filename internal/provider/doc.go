@@ -72,7 +72,7 @@
 //   - What is stored besides attributes? private.go, component_inputs.go.
 //   - Which engine serves a request? provider.go, provider_data.go, unusable_cluster.go. Package config has the
 //     options and their defaults.
-//   - What do users read? diagnostics.go, component_warnings.go, component_hidden.go.
+//   - What do users read? diagnostics.go, warnings.go, component_warnings.go, component_hidden.go.
 //   - What else does the provider offer? blueprint_*.go, *_data_source.go, *_action.go, *_function.go,
 //     secret_resource.go, listing.go.
 package provider

@@ -14,7 +14,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
-	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 const otherFinalizer = `{"metadata": {"finalizers": ["example.com/hold"]}}`
@@ -36,7 +36,7 @@ func TestEachPlanNamesADeletedClaim(t *testing.T) {
 			warnings := s.warningsOfRefresh()
 			s.wantSays(text(warnings), "1 PVC of component NAMESPACE/c has been deleted",
 				test.claim+"   is being deleted; a volume of "+test.workload, "Save a deleted PVC")
-			s.compare(true, overview.WarnsOfLostVolumes(warnings[0].Title))
+			s.compare(threat.LostVolume, warnings[0].Threat)
 
 			defer s.failLists("persistentvolumeclaims", http.StatusForbidden, "forbidden")()
 			s.compare("", text(s.warningsOfRefresh()))

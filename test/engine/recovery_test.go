@@ -9,7 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
-	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 	"github.com/kubewave/terraform-provider-component/test/support/backup"
 )
 
@@ -40,7 +40,7 @@ func (s *story) loseServer(chart serverChart) {
 func (s *story) restoreWarning() string {
 	s.Helper()
 	warnings := s.warningsOfRefresh()
-	if len(warnings) != 1 || !overview.WarnsOfLostVolumes(warnings[0].Title) {
+	if len(warnings) != 1 || warnings[0].Threat != threat.LostVolume {
 		s.Fatalf("want one warning about data, got:\n%s", text(warnings))
 	}
 	said := text(warnings)

@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 // prefetchPVCs starts to list the PVCs of the namespaces in which a workload mounts one. That runs beside the LISTs of
@@ -140,5 +141,5 @@ func deletedPVCsWarning(id component.Identity, terminating, gone []string) fault
 
 	title := fmt.Sprintf("%s of component %s %s deleted",
 		phrase.Counted(count, "PVC", "PVCs"), id, phrase.Plural(count, "has been", "have been"))
-	return fault.Warning{Title: title, Lines: lines}
+	return fault.Warning{Title: title, Lines: lines, Threat: threat.LostVolume}
 }

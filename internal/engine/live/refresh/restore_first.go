@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 // warnOfLostRecord tells the user what to do without the record. It never decides that the apply is an installation,
@@ -51,6 +52,7 @@ func (r *refresher) warnOfLostRecord(lostSecrets []string) {
 // RestoreFirst adds to a warning that a backup has to be restored before the apply.
 func RestoreFirst(warning fault.Warning) fault.Warning {
 	warning.Title += ": restore its backup first"
+	warning.Threat = threat.LostVolume
 	warning.Lines = append(warning.Lines,
 		" To keep your data, restore the backup with the record before you apply. "+
 			"Otherwise, if the chart generates passwords, the missing Secrets get new passwords, "+

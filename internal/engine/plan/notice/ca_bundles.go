@@ -12,10 +12,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 var topicNoCABundle = &topic{
-	title: "{n} {webhook|webhooks} of component {component} will have no caBundle",
+	title:  "{n} {webhook|webhooks} of component {component} will have no caBundle",
+	threat: threat.Outage,
 }
 
 // MissingCABundles names the webhook configurations that an update creates without a caBundle, and without running the

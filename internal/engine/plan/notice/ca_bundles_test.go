@@ -11,7 +11,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
-	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
@@ -84,7 +83,7 @@ func TestMissingCABundles(t *testing.T) {
 				t.Fatalf("got %q", warnings)
 			}
 			for _, warning := range warnings {
-				isOutage := overview.ThreatOf(warning.Title) == threat.Outage
+				isOutage := warning.Threat == threat.Outage
 				if !isOutage || warning.Lines[0] != " webhook" || !strings.Contains(warning.Lines[1], c.advice) {
 					t.Errorf("want an outage with the advice %q, got %q", c.advice, warning)
 				}

@@ -4,10 +4,12 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 var topicDroppedPods = &topic{
 	title:    "{n} {Service|Services} of component {component} will drop {its|their} pods",
+	threat:   threat.Outage,
 	complete: true,
 }
 

@@ -12,10 +12,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 var topicLoadBalancers = &topic{
-	title: "{n} {Service|Services} of component {component} will lose {its load balancer|their load balancers}",
+	title:  "{n} {Service|Services} of component {component} will lose {its load balancer|their load balancers}",
+	threat: threat.Outage,
 	closing: " The address of a load balancer is lost unless you have reserved it. " +
 		"If clients or DNS records use it, reserve it with your cloud provider first, or revert the change.",
 	complete: true,

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 // Notice is something that a plan reports about one object, beyond the difference of its manifest.
@@ -18,8 +19,9 @@ type Notice struct {
 	lines []string
 	// prefix is that of the provider's annotations. Only topics whose closing names an annotation need it.
 	prefix string
-	// title is only set if the notice is a warning of its own.
-	title string
+	// title and threat are only set if the notice is a warning of its own.
+	title  string
+	threat threat.Kind
 	// object and remark are the parts of the first line. Only topics that sum up their notices need them.
 	object, remark string
 	// group is the API group that can stand for an orphaned CRD in a sum.
@@ -72,7 +74,7 @@ func noticePerLine(about *topic, lines []string) []Notice {
 // wordedNotices returns notices for warnings that are already worded. The topic only gives them their place.
 func wordedNotices(about *topic, warnings ...fault.Warning) (notices []Notice) {
 	for _, warning := range warnings {
-		notices = append(notices, Notice{topic: about, title: warning.Title, lines: warning.Lines})
+		notices = append(notices, Notice{topic: about, title: warning.Title, threat: warning.Threat, lines: warning.Lines})
 	}
 	return notices
 }
@@ -84,6 +86,8 @@ type topic struct {
 	// foldableTitle, if set, is the title of a single notice. It names no component, because Terraform prints only the
 	// first of several warnings with the same title.
 	foldableTitle string
+	// threat is that of the warning. Topics with the same title have the same threat.
+	threat threat.Kind
 	// closing is the last line, which explains the notices or says what to do. In it, PREFIX stands for
 	// the prefix of annotations.
 	closing string

@@ -4,10 +4,12 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 var topicPodsWontStart = &topic{
-	title: "The pods of {n} {object|objects} of component {component} are not expected to start",
+	title:  "The pods of {n} {object|objects} of component {component} are not expected to start",
+	threat: threat.Outage,
 	closing: " Unless an operator or another resource provides what is missing, the pods cannot start. " +
 		`To turn off this check, add "pod_start" to skip_checks.`,
 }

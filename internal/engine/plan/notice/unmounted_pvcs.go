@@ -10,10 +10,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 var topicUnmounted = &topic{
-	title: "The pods of component {component} will no longer mount {n} {PVC|PVCs}",
+	title:  "The pods of component {component} will no longer mount {n} {PVC|PVCs}",
+	threat: threat.LostVolume,
 	closing: " Each PVC stays in the cluster, but nothing copies its data to other volumes. If the pods still need the data, keep the former names. " +
 		"Or, for a single replica, first apply stopped = true with the former names and version. " +
 		"Then name the PVC in a value such as existingClaim.",
@@ -67,7 +69,8 @@ func ReplacedMounts(id component.Identity, prior record.Prior) []fault.Warning {
 	}
 
 	return []fault.Warning{{
-		Title: fmt.Sprintf("The pods of component %s may no longer mount their PVCs", id),
+		Title:  fmt.Sprintf("The pods of component %s may no longer mount their PVCs", id),
+		Threat: threat.LostVolume,
 		Lines: append(unmountedLines(all),
 			" The component is replaced. If its new pods have other PVC names, or another namespace or cluster, "+
 				"they start with empty volumes. A Secret with another name gets new passwords, which the former data does not accept.",

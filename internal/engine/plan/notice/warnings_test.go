@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 func TestEachTopicBecomesOneWarningInOrder(t *testing.T) {
@@ -45,8 +46,9 @@ func TestEachTopicBecomesOneWarningInOrder(t *testing.T) {
 func TestLossesOfDataShareOneWarning(t *testing.T) {
 	got := Warnings("shop/web", withPrefix("PREFIX", slices.Concat(noticeOf(topicDataReclaimed, " scaled"), noticeOf(topicDataDeleted, " pruned"))))
 	want := []fault.Warning{{
-		Title: "2 objects of component shop/web will be deleted with their data",
-		Lines: []string{" pruned", " scaled", topicDataReclaimed.closing},
+		Title:  "2 objects of component shop/web will be deleted with their data",
+		Lines:  []string{" pruned", " scaled", topicDataReclaimed.closing},
+		Threat: threat.Deletion,
 	}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

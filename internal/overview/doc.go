@@ -30,6 +30,5 @@
 //     types.go.
 //   - What most needs a look? concerns.go. The report sorts by it in report/components.go, and quotes it in
 //     report/markdown.go and report/text.go.
-//   - Which warnings are about data or an outage? data_warnings.go.
 //   - Which fields repeat a secret? secret_fields.go.
 package overview

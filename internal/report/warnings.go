@@ -30,7 +30,7 @@ func concernsOf(warnings []Message) (concerns []overview.Concern) {
 
 		// Some warnings rank higher: pods lose their volume, a former tool such as Flux can delete the objects, or
 		// clients lose the application. For the data that the apply itself deletes, see [Component.allConcerns].
-		switch overview.ThreatOf(m.Summary) {
+		switch ThreatOf(m.Summary) {
 		case threat.LostVolume, threat.FormerTool:
 			concern.Risk = overview.RiskData
 		case threat.Outage:

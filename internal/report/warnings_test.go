@@ -41,7 +41,7 @@ func TestLostVolumesRankWithDeletedData(t *testing.T) {
 		if got := r.Sections()[0].Risk(); got != want {
 			t.Errorf("%s: got the risk %d, want %d", title, got, want)
 		}
-		if want != overview.RiskData && overview.ThreatOf(title) == threat.LostVolume {
+		if want != overview.RiskData && ThreatOf(title) == threat.LostVolume {
 			t.Errorf("%s: a plan would put it among the warnings about lost volumes", title)
 		}
 	}

@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/report"
 	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
 func TestTroubleshootingHasTheRankedWarnings(t *testing.T) {
 	const page = "templates/guides/troubleshooting.md.tmpl"
-	for _, warning := range overview.RankedWarnings {
+	for _, warning := range report.RankedWarnings {
 		heading := "A plan warns about data"
 		if warning.Threat == threat.Outage {
 			heading = "A plan warns about an outage"

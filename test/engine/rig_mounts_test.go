@@ -53,6 +53,7 @@ func (s *story) warningsOfRefresh() []fault.Warning {
 	}
 	found, err := s.engine.Refresh(s.Context(), s.identity(), *s.prior)
 	s.must(err)
+	s.wantInferredThreats(found.Warnings)
 	return found.Warnings
 }
 

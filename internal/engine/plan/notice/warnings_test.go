@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/report"
 	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
 
@@ -40,6 +41,24 @@ func TestEachTopicBecomesOneWarningInOrder(t *testing.T) {
 			!slices.Equal(warning.Lines[:2], []string{strconv.Itoa(i), "second"}) {
 			t.Errorf("warning %d is %v", i, warning)
 		}
+	}
+}
+
+func TestEachTopicHasTheThreatThatTheReportInfers(t *testing.T) {
+	for _, about := range topics {
+		for _, lines := range [][]string{{" one"}, {" one", " two"}} {
+			warning := Warnings("shop/web", noticePerLine(about, lines))[0]
+			if inferred := report.ThreatOf(warning.Title); warning.Threat != inferred {
+				t.Errorf("%q has the threat %q, but the report infers %q", warning.Title, warning.Threat, inferred)
+			}
+		}
+	}
+}
+
+func TestAWordedWarningKeepsItsThreat(t *testing.T) {
+	want := []fault.Warning{{Title: "Component shop/web may lose data", Threat: threat.PossibleDeletion}}
+	if diff := cmp.Diff(want, Warnings("shop/web", wordedNotices(topicStays, want...))); diff != "" {
+		t.Error(diff)
 	}
 }
 

@@ -72,12 +72,7 @@ func (r *Renderer) mayReplaceTainted(ctx context.Context, req Request, rendered 
 	access := r.Inputs.Access
 	return slices.ContainsFunc(rendered.Wants, func(want *component.Want) bool {
 		// The checks of the plan read the object again, and report an error.
-		found, _ := inputs.Lookup(ctx, access).Ask(lookup.Query{
-			APIVersion: want.Object.GetAPIVersion(),
-			Kind:       want.ID.Kind,
-			Namespace:  namespaceOf(req.Component, want),
-			Name:       want.ID.Name,
-		})
+		found, _ := lookUpLive(ctx, access, req.Component, want)
 		return found != nil && access.OwnerLabels().OwnerOf(&unstructured.Unstructured{Object: found}).Hash == req.Owner.Hash
 	})
 }

@@ -58,8 +58,7 @@ func (b *Budget) Repeat(
 	return cluster.Repeat(untilDeadline, retries, func() (*unstructured.Unstructured, error) {
 		written, err := write()
 		reason := cluster.ReasonOf(err)
-		isUnanswered := err != nil && (cluster.IsOutage(err) || reason == cluster.Webhook)
-		if isUnanswered && reason != reported {
+		if cluster.IsUnanswered(err) && reason != reported {
 			reported = reason
 			b.sink.Emit(untilDeadline, progress.Retrying(err))
 		}

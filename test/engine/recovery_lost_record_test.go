@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
 const backupSecret = "Secret/backup.c"
@@ -218,23 +219,31 @@ func TestAForbiddenKindThatWasNeverAppliedCountsAsAbsent(t *testing.T) {
 
 func TestAFailedUpdateWithoutTheRecordForgetsNoObject(t *testing.T) {
 	t.Parallel()
-	server := generatedLogin + workload("Deployment", "web", "")
-	s := newRig(t).chartStory("c", server)
-	s.mustApply()
-	password := s.serverPassword()
-	s.remove(serverRecord)
+	for name, makePlan := range map[string]func(*story) *plan.Plan{
+		"after a refresh":     (*story).mustPlan,
+		"with -refresh=false": (*story).planWithoutRefresh,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			server := generatedLogin + workload("Deployment", "web", "")
+			s := newRig(t).chartStory("c", server)
+			s.mustApply()
+			password := s.serverPassword()
+			s.remove(serverRecord)
 
-	changed := strings.Replace(server, "app:1", "app:2", 1)
-	s.template(changed + withFailingPods(hookJob("migrate", "pre-upgrade", "")))
-	_, err := s.apply()
-	s.wantError(err, "pre-upgrade hook")
+			changed := strings.Replace(server, "app:1", "app:2", 1)
+			s.template(changed + withFailingPods(hookJob("migrate", "pre-upgrade", "")))
+			_, err := s.applyApproved(t.Context(), makePlan(s))
+			s.wantError(err, "pre-upgrade hook")
 
-	s.template(changed + hookJob("migrate", "pre-upgrade", ""))
-	details := s.plannedDetails()
-	s.wantSays(details, `"registry.example/app:1" -> "registry.example/app:2"`)
-	s.wantOmits(details, "Secret/")
-	s.mustApply()
-	s.compare(password, s.serverPassword())
+			s.template(changed + hookJob("migrate", "pre-upgrade", ""))
+			details := s.plannedDetails()
+			s.wantSays(details, `"registry.example/app:1" -> "registry.example/app:2"`)
+			s.wantOmits(details, "Secret/")
+			s.mustApply()
+			s.compare(password, s.serverPassword())
+		})
+	}
 }
 
 func TestASuspendedCreateWithoutTheRecordKeepsThePassword(t *testing.T) {

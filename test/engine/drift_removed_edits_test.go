@@ -30,14 +30,6 @@ func savedText(p *plan.Plan) string {
 	return details + overview
 }
 
-// planWithoutRefresh is terraform plan -refresh=false.
-func (s *story) planWithoutRefresh() *plan.Plan {
-	s.Helper()
-	p, err := s.engine.Plan(s.Context(), s.component, s.prior, plan.Options{})
-	s.must(err)
-	return p
-}
-
 func (r *rig) podTemplateOfWeb() string { return canonical(r.field(hotfixedWeb, "spec.template")) }
 
 func TestASavedPlanNamesTheEditsThatItRemoves(t *testing.T) {

@@ -30,8 +30,8 @@ func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
 		}
 
 		// Errors are dropped here, because the conversion of the model reports invalid values.
-		content, _, _ := values.Read(m.Values)
-		sensitive, _, _ := values.Read(m.SensitiveValues)
+		content, _, _ := values.Read(m.Values, m.helmVersion())
+		sensitive, _, _ := values.Read(m.SensitiveValues, m.helmVersion())
 
 		// The URL of the source can contain a password. It must be masked this early, because a branch or tag is
 		// resolved before the engine reads the inputs, and errors of that step name the URL.

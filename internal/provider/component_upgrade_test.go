@@ -61,7 +61,7 @@ func TestStateOfEveryFormatOpens(t *testing.T) {
 		if diags := (tfsdk.State{Schema: componentSchema(), Raw: value}).Get(t.Context(), &model); err != nil || diags.HasError() {
 			t.Fatal(err, diags)
 		}
-		if !values.SameText(model.SensitiveValues, types.StringValue("licence: {key: not <really> secret, seats: 12345678901}")) {
+		if !values.SameText(model.SensitiveValues, types.StringValue("licence: {key: not <really> secret, seats: 12345678901}"), 3) {
 			t.Errorf("format %d has the sensitive values %s", format, model.SensitiveValues)
 		}
 		var want struct{ Objects map[string]string }

@@ -90,9 +90,10 @@ func Values() validator.Dynamic {
 }
 
 // SensitiveValues accepts YAML and JSON that [values.ParseSensitive] can read. Messages do not quote it.
+// A validator does not know helm_version, so the plan checks the later documents for Helm 4.
 func SensitiveValues() validator.String {
 	return Text("The string is a map in YAML or JSON.", func(text string) error {
-		_, err := values.ParseSensitive(text)
+		_, err := values.ParseSensitive(text, 3)
 		return err
 	})
 }

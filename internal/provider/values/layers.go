@@ -37,7 +37,7 @@ func (r *valueReader) readLayer(path string, v attr.Value) map[string]any {
 	case types.Tuple:
 		values = r.mergeLayers(path, v.Elements())
 	case types.String:
-		values, err = inputs.ParseValues("the string", []byte(v.ValueString()))
+		values, err = inputs.ParseValues("the string", []byte(v.ValueString()), r.helmVersion)
 		if errors.Is(err, inputs.ErrNoMap) {
 			// The user has probably written the path of a file instead of its content.
 			err = fmt.Errorf(`%w. To use a file, write file("values.yaml")`, err)

@@ -18,6 +18,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 )
 
 // UnknownMarker replaces unknown values, so that lists keep their length, and objects their keys.
@@ -32,21 +33,20 @@ const numberBits = 512
 
 // Of converts values for rendering. Null becomes a nil map. Whole numbers stay exact: they
 // become an int64 or, if they are too large, a json.Number. unknown lists the paths of unknown
-// values ("" for all values), which become [UnknownMarker].
+// values ("" for all values), which become [UnknownMarker]. Like Helm 3, it reads only the first document of a string.
 func Of(v types.Dynamic) (values map[string]any, unknown []string, err error) {
-	var reader valueReader
-	values = reader.readLayer("", v)
-	return values, reader.unknown, errors.Join(reader.errs...)
+	return Read(v, 3)
 }
 
-// Read converts the values of a chart like [Of]. A string attribute, such as sensitive_values, is parsed with
-// [ParseSensitive] instead.
-func Read(value attr.Value) (values map[string]any, unknown []string, err error) {
+// Read converts the values of a chart like [Of], but reads strings as the given version of Helm does. A string
+// attribute, such as sensitive_values, is parsed with [ParseSensitive].
+func Read(value attr.Value, helmVersion int) (values map[string]any, unknown []string, err error) {
 	text, isText := value.(types.String)
 	switch {
 	case !isText:
-		dynamic, _ := value.(types.Dynamic)
-		return Of(dynamic)
+		reader := valueReader{helmVersion: helmVersion}
+		values = reader.readLayer("", value)
+		return values, reader.unknown, errors.Join(reader.errs...)
 	case text.IsUnknown():
 		// The empty path stands for all values.
 		return nil, []string{""}, nil
@@ -54,7 +54,7 @@ func Read(value attr.Value) (values map[string]any, unknown []string, err error)
 		return nil, nil, nil
 	}
 
-	values, err = ParseSensitive(text.ValueString())
+	values, err = ParseSensitive(text.ValueString(), helmVersion)
 	return values, nil, err
 }
 
@@ -62,30 +62,27 @@ var lineOfError = regexp.MustCompile(`\bline \d+\b`)
 
 // ParseSensitive reads sensitive values from YAML or JSON. Its errors do not quote the text, and so leave
 // out the message of the parser.
-func ParseSensitive(text string) (map[string]any, error) {
+func ParseSensitive(text string, helmVersion int) (map[string]any, error) {
 	const advice = "write yamlencode({ password = var.password }), or use a file with file(\"secrets.yaml\")"
-	value, err := object.DecodeValue([]byte(text))
-	if err != nil {
-		// If the text is refused because its YAML aliases expand too far, say so. That error quotes nothing.
-		if err := object.CheckAliases([]byte(text)); err != nil {
-			return nil, fmt.Errorf("the string cannot be read: %w", err)
-		}
-
-		// Of the parser's message, only the line number is safe to show.
-		where := ""
-		if line := lineOfError.FindString(err.Error()); line != "" {
-			where = " (" + line + ")"
-		}
-		return nil, fmt.Errorf("the string is not valid YAML or JSON%s. Its content is sensitive and not shown. To set values, %s",
-			where, advice)
-	}
-
-	// An empty document is nil, and sets no values.
-	values, isMap := value.(map[string]any)
-	if !isMap && value != nil {
+	values, err := inputs.DecodeValues([]byte(text), helmVersion)
+	switch {
+	case err == nil:
+		return values, nil
+	case errors.Is(err, inputs.ErrNoMap):
 		return nil, errors.New("the string must contain a map of values. To set values, " + advice)
+	case errors.Is(err, inputs.ErrEncryptedDocument):
+		return nil, fmt.Errorf("the string %w", err)
+	case errors.Is(err, object.ErrAliasGrowth):
+		return nil, fmt.Errorf("the string cannot be read: %w", err)
 	}
-	return values, nil
+
+	// Of the parser's message, only the line number is safe to show.
+	where := ""
+	if line := lineOfError.FindString(err.Error()); line != "" {
+		where = " (" + line + ")"
+	}
+	return nil, fmt.Errorf("the string is not valid YAML or JSON%s. Its content is sensitive and not shown. To set values, %s",
+		where, advice)
 }
 
 // Plain converts a value of any type like [Of]. complete means that all of it is known and
@@ -98,6 +95,9 @@ func Plain(v attr.Value) (content any, complete bool) {
 
 // valueReader converts values, and collects unknown values and errors.
 type valueReader struct {
+	// helmVersion decides which documents of a YAML string count.
+	helmVersion int
+
 	unknown []string
 	errs    []error
 }

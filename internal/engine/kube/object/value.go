@@ -19,6 +19,31 @@ import (
 // instead of rounding them.
 func DecodeValue(text []byte) (any, error) { return decodeWith(yaml.YAMLToJSON, UTF8(text)) }
 
+// DecodeAllValues is like [DecodeValue] for each document of a text that has content. Like Helm 4, it leaves out a
+// document that follows an end mark ("...") without "---" in between.
+func DecodeAllValues(text []byte) ([]any, error) {
+	var values []any
+	growth := 0
+	for _, doc := range splitDocuments(text) {
+		if doc.unmarked && doc.number > 1 {
+			continue
+		}
+
+		// The documents share one limit, because many small ones could otherwise exhaust the memory.
+		growth += aliasGrowth(doc.text)
+		if growth > maxAliasGrowth {
+			return nil, ErrAliasGrowth
+		}
+
+		value, err := DecodeValue(doc.text)
+		if err != nil {
+			return nil, absoluteLine(err, doc.line)
+		}
+		values = append(values, value)
+	}
+	return values, nil
+}
+
 // decodeWith checks and reads one document. toJSON converts the documents that are too unusual for [decodeSimple].
 func decodeWith(toJSON func([]byte) ([]byte, error), text []byte) (any, error) {
 	if err := checkNoNUL(text); err != nil {

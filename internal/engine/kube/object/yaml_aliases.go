@@ -13,28 +13,39 @@ import (
 //
 // Call it before you decode a text. The YAML library counts values, but not the size that aliases expand to.
 func CheckAliases(text []byte) error {
+	if aliasGrowth(text) > maxAliasGrowth {
+		return ErrAliasGrowth
+	}
+	return nil
+}
+
+// aliasGrowth returns the largest number of bytes by which aliases make a document of a text grow. Above
+// maxAliasGrowth, it stops counting.
+func aliasGrowth(text []byte) int {
 	// The parser also reads UTF-16, in which hasName would miss the names.
 	mayBeUTF16 := bytes.IndexByte(text, 0) >= 0
 	mayHaveAliases := mayBeUTF16 || (hasName(text, '&') && hasName(text, '*'))
 	if !mayHaveAliases {
-		return nil
+		return 0
 	}
 
+	// The multiple of the text's length leaves room for a large document without any alias.
+	room := 4 * len(text)
+	growth := 0
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	for {
+	for growth <= maxAliasGrowth {
 		var document yaml.Node
 		if err := decoder.Decode(&document); err != nil {
-			return nil //nolint:nilerr // the end, or no YAML
+			break // This is the end, or no YAML.
 		}
-		// The multiple of the text's length leaves room for a large document without any alias.
-		sizes := expansion{most: 4*len(text) + maxAliasGrowth, known: map[*yaml.Node]int{}}
-		if sizes.of(&document) > sizes.most {
-			return errAliasGrowth
-		}
+		sizes := expansion{most: room + maxAliasGrowth, known: map[*yaml.Node]int{}}
+		growth = max(growth, sizes.of(&document)-room)
 	}
+	return growth
 }
 
-var errAliasGrowth = fmt.Errorf("its YAML aliases (*name) expand to more than %d MiB: replace them with their content", maxAliasGrowth>>20)
+// ErrAliasGrowth is the error of [CheckAliases]. It quotes nothing, and continues the name of the text.
+var ErrAliasGrowth = fmt.Errorf("its YAML aliases (*name) expand to more than %d MiB: replace them with their content", maxAliasGrowth>>20)
 
 // maxAliasGrowth is the number of bytes by which aliases may make a YAML text grow. Aliases of
 // aliases multiply each other: a few hundred bytes can exhaust the memory of any machine.

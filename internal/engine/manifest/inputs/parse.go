@@ -5,12 +5,17 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // ErrNoMap means that a text is valid YAML, but a list or a single value. It continues the name of the text.
 var ErrNoMap = errors.New(`must contain a map of values, such as "replicas: 2"`)
+
+// ErrEncryptedDocument means that a later document of a string is ciphertext. It continues the name of the string.
+var ErrEncryptedDocument = errors.New("has a document that is encrypted with SOPS. " +
+	"To decrypt it, put the file into the source, name it in values_files, and add a decryption block")
 
 var (
 	// syntaxError matches those messages of the YAML parser that never quote the text.
@@ -19,29 +24,72 @@ var (
 	lineOfError = regexp.MustCompile(`\bline \d+\b`)
 )
 
-// ParseValues reads a YAML text with values as Helm does. Its errors begin with what, the name of the text. They do
-// not quote the text, because it may contain secrets.
-func ParseValues(what string, text []byte) (map[string]any, error) {
-	value, err := object.DecodeValue(text)
+// ParseValues is [DecodeValues] with errors that are safe to print. They begin with what, the name of the text.
+// A text without values gives an empty map.
+func ParseValues(what string, text []byte, helmVersion int) (map[string]any, error) {
+	values, err := DecodeValues(text, helmVersion)
 	if err != nil {
-		// The text may be valid YAML, but was refused because its aliases expand to too much memory.
-		if err := object.CheckAliases(text); err != nil {
-			return nil, fmt.Errorf("%s cannot be read: %w", what, err)
-		}
+		return nil, unquotedError(what, err)
+	}
+	return MergeValues(values), nil
+}
 
-		// Show the parser's message only if it is known to quote nothing. Otherwise, show at most its line number.
-		reason := cmp.Or(lineOfError.FindString(err.Error()), "check its anchors, tags, keys and numbers")
-		if match := syntaxError.FindStringSubmatch(err.Error()); match != nil {
-			reason = match[1]
-		}
-		return nil, fmt.Errorf("%s is not valid YAML (%s). It is not shown, because it may contain secrets", what, reason)
+// DecodeValues reads the values in a YAML string of the configuration, as the given version of Helm reads a values
+// file. It returns nil if the text is empty, or has only comments. An error of the parser may quote the text.
+func DecodeValues(text []byte, helmVersion int) (map[string]any, error) {
+	documents, err := decodeDocuments(text, helmVersion)
+	if err != nil || len(documents) == 0 {
+		return nil, err
 	}
 
-	switch values := value.(type) {
-	case nil:
-		return map[string]any{}, nil // The text is empty, or has only comments.
-	case map[string]any:
-		return values, nil
+	// Nothing decrypts a string, so the ciphertext of a later document would override the values before it.
+	if slices.ContainsFunc(documents[1:], isEncrypted) {
+		return nil, ErrEncryptedDocument
 	}
-	return nil, fmt.Errorf("%s %w", what, ErrNoMap)
+	return MergeValues(documents...), nil
+}
+
+// decodeDocuments returns the documents of a text with values that Helm reads, without the empty ones. Helm 4 reads
+// all of them. Helm 3, which is the default, reads only the first.
+func decodeDocuments(text []byte, helmVersion int) ([]map[string]any, error) {
+	all := make([]any, 1)
+	var err error
+	if helmVersion == 4 {
+		all, err = object.DecodeAllValues(text)
+	} else {
+		all[0], err = object.DecodeValue(text)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	var documents []map[string]any
+	for _, value := range all {
+		if value == nil {
+			continue
+		}
+		document, isMap := value.(map[string]any)
+		if !isMap {
+			return nil, ErrNoMap
+		}
+		documents = append(documents, document)
+	}
+	return documents, nil
+}
+
+// unquotedError describes an error in a text with values. It does not quote the text, which may contain secrets.
+func unquotedError(what string, err error) error {
+	switch {
+	case errors.Is(err, ErrNoMap), errors.Is(err, ErrEncryptedDocument):
+		return fmt.Errorf("%s %w", what, err)
+	case errors.Is(err, object.ErrAliasGrowth):
+		return fmt.Errorf("%s cannot be read: %w", what, err)
+	}
+
+	// Show the parser's message only if it is known to quote nothing. Otherwise, show at most its line number.
+	reason := cmp.Or(lineOfError.FindString(err.Error()), "check its anchors, tags, keys and numbers")
+	if match := syntaxError.FindStringSubmatch(err.Error()); match != nil {
+		reason = match[1]
+	}
+	return fmt.Errorf("%s is not valid YAML (%s). It is not shown, because it may contain secrets", what, reason)
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -79,9 +80,10 @@ func readValuesFiles(ctx context.Context, c component.Component, in *Set) (layer
 		return nil, err
 	}
 	// The rendering reports an invalid values.yaml.
-	in.Defaults, _ = valuesIn(in.opened.FS, path.Join(c.Path, "values.yaml"))
+	defaults, _ := documentsIn(in.opened.FS, path.Join(c.Path, "values.yaml"), c.HelmVersion)
+	in.Defaults = MergeValues(defaults...)
 
-	reader := valuesFileReader{stored: in.opened.FS}
+	reader := valuesFileReader{stored: in.opened.FS, helmVersion: c.HelmVersion}
 	if c.Decryption != nil {
 		reader.decrypted = decrypt.OnDemand(ctx, in.opened.FS, in.keys)
 	}
@@ -118,33 +120,37 @@ func requireChart(src tree.Tree) error {
 
 // valuesFileReader reads the values files of a source. stored has the files as they are in the source, and decrypted
 // has them after SOPS. The latter is nil for a component without the block decryption.
-type valuesFileReader struct{ stored, decrypted fs.FS }
+type valuesFileReader struct {
+	stored, decrypted fs.FS
+	helmVersion       int
+}
 
-// layers returns the values of one file: one layer, or a public and a secret one if the file is encrypted.
+// layers returns the values of one file: one layer, or a public and a secret one if a document is encrypted.
+// As in Helm 4, the documents of a file are merged with each other before they override other files.
 func (r valuesFileReader) layers(name string) ([]layer, error) {
-	stored, err := valuesIn(r.stored, name)
+	stored, err := documentsIn(r.stored, name, r.helmVersion)
 	switch {
 	case err != nil:
 		return nil, err
-	case !isEncrypted(stored):
-		return []layer{{values: stored}}, nil
+	case !slices.ContainsFunc(stored, isEncrypted):
+		return []layer{{values: MergeValues(stored...)}}, nil
 	case r.decrypted == nil:
 		return nil, fmt.Errorf("the file %q is encrypted with SOPS. To decrypt it, add a decryption block to the component", name)
 	}
 
-	values, err := valuesIn(r.decrypted, name)
+	decrypted, err := documentsIn(r.decrypted, name, r.helmVersion)
 	if err != nil {
 		return nil, err
 	}
-	if isEncrypted(values) {
+	if slices.ContainsFunc(decrypted, isEncrypted) {
 		// The decryption has not recognised the file. Its ciphertext must not be used as values.
 		return nil, fmt.Errorf("the file %q is encrypted with SOPS, but not in the form that SOPS writes. Save it as UTF-8, or encrypt it again", name)
 	}
-	return decryptedLayers(values, stored), nil
+	return decryptedLayers(MergeValues(decrypted...), MergeValues(stored...)), nil
 }
 
-// valuesIn parses a file of a source.
-func valuesIn(files fs.FS, name string) (map[string]any, error) {
+// documentsIn parses a values file of a source, and returns the documents that a version of Helm reads.
+func documentsIn(files fs.FS, name string, helmVersion int) ([]map[string]any, error) {
 	if !fs.ValidPath(name) {
 		return nil, fmt.Errorf("the file %q is outside the source. Use a source that contains both the chart and the file, "+
 			"and set path to the chart. %s", name, localFileAdvice)
@@ -161,7 +167,11 @@ func valuesIn(files fs.FS, name string) (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return ParseValues(fmt.Sprintf("the file %q", name), text)
+	documents, err := decodeDocuments(text, helmVersion)
+	if err != nil {
+		return nil, unquotedError(fmt.Sprintf("the file %q", name), err)
+	}
+	return documents, nil
 }
 
 // yamlFilesIn returns a sentence about the files that the user may have meant.

@@ -152,3 +152,65 @@ func TestKustomizationInAnotherCase(t *testing.T) {
 		}
 	}
 }
+
+func configMapInJSON(name string) string {
+	return "{\n  " + `"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "` + name + `"}` + "\n}"
+}
+
+func TestJSONObjectsInAYAMLFile(t *testing.T) {
+	a, b, c := configMapInJSON("a"), configMapInJSON("b"), configMapInJSON("c")
+	for name, text := range map[string]string{
+		"as jq writes them":          a + "\n" + b + "\n" + c + "\n",
+		"without spaces":             a + b + c,
+		"a byte order mark and CRLF": "\ufeff" + strings.ReplaceAll(a+"\n"+b+"\n"+c, "\n", "\r\n"),
+		"a null among them":          a + "\nnull\n" + b + c,
+		"a comment after them":       a + b + c + "\n# the end\n",
+		"YAML after them":            a + b + "\n---\n" + configMap("c"),
+		"separators":                 a + "\n---\n" + b + "\n---\n" + c,
+	} {
+		var got []string
+		for _, m := range mustRender(t, files(t, map[string]string{"all.yaml": text})).Manifests {
+			got = append(got, m.Object.GetName())
+		}
+		if diff := cmp.Diff([]string{"a", "b", "c"}, got); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+
+	_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{"all.yaml": a + b + c[:30]}))
+	if err == nil || !strings.Contains(err.Error(), "all.yaml") {
+		t.Errorf("for an object that is cut off, got %v", err)
+	}
+}
+
+func TestFurtherJSONObjectsLeaveTheFirstAsItIs(t *testing.T) {
+	const first = `{"apiVersion": "a.example/v1", "kind": "A", "metadata": {"name": "a"}, "spec": [1e3, 1.0, "<\u0085\u007f>", "no"]}`
+	alone := mustRender(t, files(t, map[string]string{"all.yaml": first})).Manifests
+	both := mustRender(t, files(t, map[string]string{"all.yaml": first + configMapInJSON("b")})).Manifests
+	if diff := cmp.Diff(alone[0].Object, both[0].Object); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestAChartReadsOnlyTheFirstJSONObject(t *testing.T) {
+	out := mustRender(t, files(t, map[string]string{
+		"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "templates/all.yaml": configMapInJSON("a") + "\n" + configMapInJSON("b"),
+	}))
+	if len(out.Manifests) != 1 {
+		t.Errorf("got %v", ids(out.Manifests))
+	}
+}
+
+// kubectl adds one. Doing the same would change passwords that are already deployed.
+func TestAFinalBlockGetsNoLineBreak(t *testing.T) {
+	const text = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  crontab: |\n    last line"
+	for name, source := range map[string]map[string]string{
+		"plain YAML":      {"a.yaml": text},
+		"a kustomization": {"a.yaml": text, "kustomization.yaml": "resources: [a.yaml]"},
+	} {
+		got := mustRender(t, files(t, source)).Manifests[0].Object.Object["data"]
+		if diff := cmp.Diff(map[string]any{"crontab": "last line"}, got); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}

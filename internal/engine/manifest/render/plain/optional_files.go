@@ -110,7 +110,27 @@ func asYAML(file string, text []byte) []byte {
 	if strings.EqualFold(path.Ext(file), ".json") {
 		return manifestsInJSON(object.UTF8(text))
 	}
-	return text
+	return separateJSONObjects(text)
+}
+
+// separateJSONObjects puts "---" between the JSON objects at the start of a YAML file, as jq writes the items of a
+// list. kubectl reads all of them, but the parser of YAML stops after the first. Any other text stays as it is.
+func separateJSONObjects(original []byte) []byte {
+	text := object.UTF8(original)
+	var ends []int64
+	decoder := jsonvalue.Decoder(text)
+	for decoder.Decode(new(map[string]json.RawMessage)) == nil {
+		ends = append(ends, decoder.InputOffset())
+	}
+	if len(ends) < 2 {
+		return original
+	}
+
+	// The first object is read as it would be alone in the file. What follows the last one may be a comment or
+	// more YAML. It may also be an object that is cut off, which the parser then reports.
+	first, last := ends[0], ends[len(ends)-1]
+	documents := [][]byte{text[:first], manifestsInJSON(text[first:last]), text[last:]}
+	return bytes.Join(documents, []byte("\n---\n"))
 }
 
 // manifestsInJSON returns the values with apiVersion and kind as YAML documents, because the parser of

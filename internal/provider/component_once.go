@@ -27,7 +27,7 @@ func reconcilePolicyAttribute() schema.Attribute {
 			"See [Detect drift](../guides/pipelines.md#detect-drift). " +
 			"Accepted values, in any letter case: `Once`, `Exact`. " +
 			"Default: every apply reconciles the objects.",
-		Validators: []validator.String{validate.OneOfInAnyCase(nil, policyValues("reconcile_policy")...)},
+		Validators: []validator.String{validate.Policy(nil, policyValues("reconcile_policy")...)},
 	}
 }
 

@@ -1,8 +1,6 @@
 package provider
 
 import (
-	"strings"
-
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -37,17 +35,17 @@ func policiesOf(m *componentModel) map[string]*types.String {
 }
 
 // canonicalPolicy returns the value of a policy attribute as the engine spells it. Null and unknown stay as they are.
-// Configuration, plan and state can have any letter case, so everything that reads a policy must pass through here.
+// Configuration, plan and state can have any spelling, so everything that reads a policy must pass through here.
 func canonicalPolicy(attribute string, value types.String) types.String {
 	for _, accepted := range policyValues(attribute) {
-		if strings.EqualFold(value.ValueString(), accepted) {
+		if component.SpellsPolicy(value.ValueString(), accepted) {
 			return types.StringValue(accepted)
 		}
 	}
 	return value
 }
 
-// withCanonicalPolicies returns a copy of a model for the record, whose inputs must not change with the letter case.
+// withCanonicalPolicies returns a copy of a model for the record, whose inputs must not change with the spelling.
 func withCanonicalPolicies(m componentModel) componentModel {
 	for name, value := range policiesOf(&m) {
 		*value = canonicalPolicy(name, *value)

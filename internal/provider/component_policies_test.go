@@ -29,23 +29,32 @@ func modelWith(t *testing.T, name string, value any) componentModel {
 	return model
 }
 
-// eachSpelling calls check for each value of each policy in the schema, in lower and in upper case.
+// eachSpelling calls check for each value of each policy in the schema, in lower and in upper case, and as in an
+// annotation.
 func eachSpelling(t *testing.T, check func(t *testing.T, name, canonical, written string)) {
+	withHyphens := map[string]string{
+		"IfUnowned": "if-unowned", "SsaOverride": "ssa-override", "SsaMerge": "SSA-Merge",
+		"RecreateIfImmutable": "recreate-if-immutable", "DoNotCreate": "do-not-create",
+	}
 	for name := range componentSchema().Attributes {
 		if strings.HasSuffix(name, "_policy") && policyValues(name) == nil {
 			t.Errorf("policyValues lacks %s", name)
 		}
 		for _, canonical := range policyValues(name) {
-			for _, written := range []string{strings.ToLower(canonical), strings.ToUpper(canonical)} {
+			spellings := []string{strings.ToLower(canonical), strings.ToUpper(canonical)}
+			if spelling, ok := withHyphens[canonical]; ok {
+				spellings = append(spellings, spelling)
+			}
+			for _, written := range spellings {
 				t.Run(name+"="+written, func(t *testing.T) { check(t, name, canonical, written) })
 			}
 		}
 	}
 }
 
-func TestPoliciesAreValidInAnyCase(t *testing.T) {
+func TestPoliciesAreValidInAnySpelling(t *testing.T) {
 	eachSpelling(t, func(t *testing.T, name, _, written string) {
-		for text, valid := range map[string]bool{written: true, written + "s": false} {
+		for text, valid := range map[string]bool{written: true, written + "s": false, written + "-": false} {
 			var resp validator.StringResponse
 			for _, v := range componentSchema().Attributes[name].(schema.StringAttribute).Validators {
 				v.ValidateString(t.Context(), validator.StringRequest{Path: path.Root(name), ConfigValue: types.StringValue(text)}, &resp)
@@ -84,7 +93,7 @@ func TestTheEngineKnowsWhatIsInstalledOnce(t *testing.T) {
 	}
 }
 
-func TestAnotherCaseOfAPolicyIsNoChange(t *testing.T) {
+func TestAnotherSpellingOfAPolicyIsNoChange(t *testing.T) {
 	eachSpelling(t, func(t *testing.T, name, canonical, written string) {
 		for _, former := range append([]string{""}, policyValues(name)...) {
 			plan, state, want := modelWith(t, name, written), modelWith(t, name, canonical), written

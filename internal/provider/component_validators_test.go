@@ -20,7 +20,7 @@ func TestSpellingsOfAPolicy(t *testing.T) {
 	}
 	for text, want := range map[string]bool{
 		"SsaOverride": true, "SsaMerge": true, "Replace": true, "Recreate": true, "ssaOverride": true,
-		"": false, "ssa-override": false, "Override": false,
+		"": false, "ssa-override": true, "ssa_override": false, "Override": false,
 	} {
 		if accepts(types.StringValue(text)) != want {
 			t.Errorf("%q: want accepted to be %v", text, want)

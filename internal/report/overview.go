@@ -64,7 +64,7 @@ func (r resourceChange) overviewChange(before, after attributes, privacy diff.Pr
 		Unknown:           map[string]bool{},
 		Entries:           map[string]string{},
 		Counts:            after.Summary,
-		CreatesNamespaces: !strings.EqualFold(after.MissingNamespaces, "DoNotCreate"),
+		CreatesNamespaces: !strings.EqualFold(strings.ReplaceAll(after.MissingNamespaces, "-", ""), "DoNotCreate"),
 	}
 
 	// An object that this apply leaves alone keeps the entry of an earlier one.

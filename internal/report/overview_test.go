@@ -135,8 +135,8 @@ func TestTheOverviewIsThatOfThePlan(t *testing.T) {
 	}
 }
 
-func TestTheOverviewReadsThePolicyForNamespacesInAnyCase(t *testing.T) {
-	for policy, creates := range map[string]bool{"Create": true, "create": true, "DoNotCreate": false, "donotcreate": false} {
+func TestTheOverviewReadsThePolicyForNamespacesInAnySpelling(t *testing.T) {
+	for policy, creates := range map[string]bool{"Create": true, "create": true, "DoNotCreate": false, "donotcreate": false, "do-not-create": false} {
 		after := state(texts{"ConfigMap/shop/a": "created (1)"}, texts{"ConfigMap/shop/a": "{}"})
 		after["namespace"], after["missing_namespaces_policy"] = "default", policy
 		text := planOf(t, []string{"create"}, map[string]any{"after": after}).Markdown(CommentLimit)

@@ -2,10 +2,11 @@ package acceptance
 
 import "testing"
 
-func TestAccPoliciesInAnyLetterCase(t *testing.T) {
+func TestAccPoliciesInAnySpelling(t *testing.T) {
 	s := newStory(t, "lettercase")
 	s.files(onceChart)
-	s.chart(`values = { tag = "1" }`, `wait = "applied"`, `on_not_ready = "Error"`, `delete_policy = "orphan"`)
+	s.chart(`values = { tag = "1" }`, `wait = "applied"`, `on_not_ready = "Error"`, `delete_policy = "orphan"`,
+		`update_policy = "recreate-if-immutable"`, `adoption_policy = "IfUnowned"`)
 	s.file("outputs.tf", `output "policy" { value = component.web.delete_policy }`)
 	s.expectSays(s.apply(), `policy = "orphan"`)
 	if status := s.web().Status; status != "Applied" {
@@ -14,7 +15,8 @@ func TestAccPoliciesInAnyLetterCase(t *testing.T) {
 	s.removeFile("outputs.tf")
 	s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
 
-	s.chart(`values = { tag = "1" }`, `wait = "Applied"`, `on_not_ready = "ERROR"`, `delete_policy = "ORPHAN"`)
+	s.chart(`values = { tag = "1" }`, `wait = "Applied"`, `on_not_ready = "ERROR"`, `delete_policy = "ORPHAN"`,
+		`update_policy = "RecreateIfImmutable"`, `adoption_policy = "if-unowned"`)
 	s.expectEmptyPlan()
 
 	s.removeFile("terraform.tfstate")

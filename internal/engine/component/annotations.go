@@ -162,7 +162,7 @@ func (r *annotationReader) policy(name string, allowed []string, byDefault strin
 	}
 
 	for _, candidate := range allowed {
-		if strings.EqualFold(value, candidate) || strings.EqualFold(value, kebabCase(candidate)) {
+		if SpellsPolicy(value, candidate) {
 			return candidate
 		}
 	}
@@ -173,6 +173,12 @@ func (r *annotationReader) policy(name string, allowed []string, byDefault strin
 	}
 	r.reportInvalid(key, value, "one of "+strings.Join(spelt, ", "))
 	return byDefault
+}
+
+// SpellsPolicy reports whether a text names a policy such as "IfUnowned", in that form or as "if-unowned". Letter case
+// does not matter. Annotations and arguments accept the same spellings.
+func SpellsPolicy(text, policy string) bool {
+	return strings.EqualFold(text, policy) || strings.EqualFold(text, kebabCase(policy))
 }
 
 // order returns the number of a wave from an annotation such as apply-order. It returns nil if the annotation is

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // OneOf accepts the given values.
@@ -14,15 +16,15 @@ func OneOf(accepted ...string) validator.String {
 	return oneOf(func(a, b string) bool { return a == b }, nil, accepted)
 }
 
-// OneOfInAnyCase is like [OneOf], but ignores the letter case. For the keys of instead, which are likely mistakes,
-// the error also says what to write.
-func OneOfInAnyCase(instead map[string]string, accepted ...string) validator.String {
-	return oneOf(strings.EqualFold, instead, accepted)
+// Policy is like [OneOf], but accepts each spelling of [component.SpellsPolicy]. For the keys of instead, which are
+// likely mistakes, the error also says what to write.
+func Policy(instead map[string]string, accepted ...string) validator.String {
+	return oneOf(component.SpellsPolicy, instead, accepted)
 }
 
 // oneOf accepts a text that is the same as one of accepted, which must not be empty. instead maps likely mistakes to
 // the value that the error suggests.
-func oneOf(same func(a, b string) bool, instead map[string]string, accepted []string) validator.String {
+func oneOf(same func(text, value string) bool, instead map[string]string, accepted []string) validator.String {
 	// List the values as in: "a", "b" or "c".
 	quoted := make([]string, len(accepted))
 	for i, value := range accepted {
@@ -35,7 +37,7 @@ func oneOf(same func(a, b string) bool, instead map[string]string, accepted []st
 	must := "must be " + choices
 
 	return Text("The value "+must+".", func(text string) error {
-		if slices.ContainsFunc(accepted, func(value string) bool { return same(value, text) }) {
+		if slices.ContainsFunc(accepted, func(value string) bool { return same(text, value) }) {
 			return nil
 		}
 		if right, ok := instead[text]; ok {

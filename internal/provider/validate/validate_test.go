@@ -34,7 +34,7 @@ func TestTextValidators(t *testing.T) {
 		},
 		"oneOf": {OneOf("Secret"), []string{"Secret"}, []string{"", "secret"}},
 		"oneOfInAnyCase": {
-			OneOfInAnyCase(nil, "IfUnowned", "warn"),
+			Policy(nil, "IfUnowned", "warn"),
 			[]string{"IfUnowned", "ifunowned", "IFUNOWNED", "Warn"},
 			[]string{"", "If Unowned", "warn ", "warning"},
 		},

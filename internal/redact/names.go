@@ -95,8 +95,9 @@ func (r *Redactor) CopyAllowingWordsOf(ids []string) *Redactor {
 	return other
 }
 
-// KeepNamesWhole makes [Redactor.Clean] ignore a secret where it is a part of one of some longer names, which every plan
-// prints. Beside the PVC postgresql-backups, "(sensitive)ql-backups" would give the password away, and name no object.
+// KeepNamesWhole makes [Redactor.Clean] and [Redactor.RedactOutsideNames] ignore a secret where it is a part of one of
+// some longer names, which every plan prints. Beside the PVC postgresql-backups, "(sensitive)ql-backups" would give the
+// password away, and name no object.
 //
 // The secret stays masked everywhere else. Pass no name that may derive from a secret.
 func (r *Redactor) KeepNamesWhole(names ...string) {

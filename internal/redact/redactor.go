@@ -169,13 +169,16 @@ func (r *Redactor) Allow(names ...string) {
 // without sensitive values, even those whose characters are spaced out. It also hides the passwords of URLs
 // and private keys. It cuts none of the names of [Redactor.KeepNamesWhole].
 func (r *Redactor) Clean(text string) string {
-	return withoutUndeclared(r.redactSpaced(r.redact(printable(text), r.isInsideName)))
+	return withoutUndeclared(r.redactSpaced(r.RedactOutsideNames(printable(text))))
 }
 
 // Redact returns a text without the sensitive values that are known so far.
 func (r *Redactor) Redact(text string) string {
 	return r.redact(text, func(string, span) bool { return false })
 }
+
+// RedactOutsideNames is like [Redactor.Redact], but cuts none of the names of [Redactor.KeepNamesWhole].
+func (r *Redactor) RedactOutsideNames(text string) string { return r.redact(text, r.isInsideName) }
 
 // redact masks the sensitive values in a text, except at the places that stay visible.
 func (r *Redactor) redact(text string, staysVisible func(string, span) bool) string {

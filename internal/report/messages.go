@@ -157,7 +157,7 @@ func (r *Report) redactedMessages(choose func(Message) bool) []Message {
 	var found []Message
 	for _, m := range r.Messages {
 		if choose(m) {
-			m.Summary = r.secrets.Redact(m.Summary)
+			m.Summary = r.secrets.RedactOutsideNames(m.Summary)
 			m.Detail = redactDetail(m.Detail, &r.secrets)
 			found = append(found, m)
 		}

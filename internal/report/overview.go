@@ -119,7 +119,7 @@ func (a attributes) version() overview.Version {
 
 // printable returns a line without secrets and invisible characters.
 func printable(line string, secrets *redact.Redactor) string {
-	return phrase.Visible(secrets.Redact(line))
+	return phrase.Visible(secrets.RedactOutsideNames(line))
 }
 
 // permissionFields returns what a role or binding gains and loses, as one field or none. same means that it grants the

@@ -4,17 +4,33 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// printedWords returns the secret values that the report need not hide, because the plan prints them in the names of
-// objects anyway. An example is the user "shop" beside the Deployment "shop-web".
+// printedTexts are what the report need not hide, because the plan prints it in the names of objects anyway.
+type printedTexts struct {
+	// words are secret values such as the user "shop" beside the Deployment "shop-web".
+	words []string
+	// names are the names and namespaces that no mask cuts. "(sensitive)-backups" would give the password "postgres"
+	// away to all who know the PVC.
+	names []string
+}
+
+// exemptIn makes a redactor leave the texts visible.
+func (t printedTexts) exemptIn(secrets *redact.Redactor) {
+	secrets.Allow(t.words...)
+	secrets.KeepNamesWhole(t.names...)
+}
+
+// printedTexts returns the words and names that the report prints although they match a secret.
 //
-// Only words from "sensitive_values" and "set_sensitive" qualify, because the provider has already masked the fields
+// Only secrets from "sensitive_values" and "set_sensitive" qualify, because the provider has already masked the fields
 // that derive from those. It cannot do that for a variable that only Terraform knows to be sensitive.
-func (p plan) printedWords() []string {
+func (p plan) printedTexts() printedTexts {
 	all := redact.New()
+	undeclared := redact.New() // the secrets from which a name may derive
 	var ids []string
 
 	// add notes the secrets and the IDs of one state of a component.
@@ -36,7 +52,9 @@ func (p plan) printedWords() []string {
 
 		delete(inputs, "sensitive_values")
 		delete(inputs, "set_sensitive")
-		all.AddChoices(secretsAmong(inputs, marks))
+		others := secretsAmong(inputs, marks)
+		all.AddChoices(others)
+		undeclared.AddChoices(others)
 	}
 
 	for _, r := range p.Resources {
@@ -45,11 +63,21 @@ func (p plan) printedWords() []string {
 			add(r.Change.After, r.Change.AfterSensitive)
 		} else if r.Type == "component" {
 			// The report prints no IDs of this component, so none of its secrets is exempted.
-			all.AddChoices(r.collectSecrets())
+			secrets := r.collectSecrets()
+			all.AddChoices(secrets)
+			undeclared.AddChoices(secrets)
 		}
 	}
 
+	var names []string
+	for _, id := range ids {
+		names = append(names, strings.Split(id, "/")[1:]...)
+	}
+
 	all.AllowWordsOf(ids)
-	// A word can also be a part of another secret, such as the password in a URL.
-	return slices.DeleteFunc(all.AllowedWords(), all.Finds)
+	return printedTexts{
+		// A word can also be a part of another secret, such as the password in a URL.
+		words: slices.DeleteFunc(all.AllowedWords(), all.Finds),
+		names: slices.DeleteFunc(names, undeclared.Finds),
+	}
 }

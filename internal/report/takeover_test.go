@@ -35,7 +35,7 @@ func TestAnObjectWithAnotherKeyIsReportedAsAnUpdate(t *testing.T) {
 	if err := json.Unmarshal([]byte(plan), &change.Change); err != nil {
 		t.Fatal(err)
 	}
-	c, err := change.describeComponent(Resource{Action: "update"}, nil, nil, false)
+	c, err := change.describeComponent(Resource{Action: "update"}, nil, printedTexts{}, false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -59,8 +59,7 @@ func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
 		}
 
 		// The objects mask the fields that derive from set_sensitive and sensitive_values. But the same text may have
-		// been in another field before, whose former value the plan would print. Such a value can also be a plain word
-		// like "postgres", which AddInputChoices only hides where it stands alone.
+		// been in another field before, whose former value the plan would print.
 		planSecrets.AddInputChoices(append(inputs.Assigned(setSensitive), sensitive))
 	}
 

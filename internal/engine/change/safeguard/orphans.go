@@ -14,7 +14,7 @@ import (
 )
 
 // checkOrphans refuses to delete a type or Namespace with an object that the component orphans.
-// It is the only check that remains with skip_safeguards.
+// With skip_safeguards, it is the only check of a prune or a destroy. A rollback still has all checks.
 func (g Safeguard) checkOrphans(ctx context.Context, removals []*record.Removal) error {
 	var existing []*record.Removal
 	for _, removal := range removals {

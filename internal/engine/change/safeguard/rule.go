@@ -43,7 +43,8 @@ type rule struct {
 	wholeComponent bool
 	// namespaced and clusterScoped are the kinds whose scope is known.
 	namespaced, clusterScoped sets.Set[schema.GroupKind]
-	// finalizing means that a controller has yet to clean up after an object that the component deletes.
+	// finalizing means that a controller has yet to clean up after an object that the component deletes. Only
+	// the first check sets it, and assumes it unless that defers a decision.
 	finalizing bool
 }
 

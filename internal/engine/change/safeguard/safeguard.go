@@ -47,7 +47,7 @@ type Safeguard struct {
 	// block its deletion. A prune has none.
 	managedTypes []component.TypePattern
 
-	// skipSafeguards reports whether the user has set skip_safeguards.
+	// skipSafeguards reports whether the user has set skip_safeguards. [Safeguard.ForRollback] clears it.
 	skipSafeguards bool
 	// wholeComponent is true for the deletion of a component, and false for a prune.
 	wholeComponent bool

@@ -35,7 +35,6 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 	// The record's inputs are not sensitive, but a value under a key such as "password" may be a secret all the same.
 	secrets.AddGuesses(redact.Credentials(map[string]any(rec.Inputs)))
 
-	// AddChoices masks a plain word, such as "postgres", only where it stands alone.
 	add := func(text string) {
 		if !m.seen[text] {
 			m.seen[text] = true

@@ -56,8 +56,8 @@ func (s *Store) Save(ctx context.Context, rec *Record) error {
 	})
 }
 
-// LastWriteTimeout limits the last write of a record after an apply was cancelled. Terraform
-// expects an answer quickly.
+// LastWriteTimeout limits the last write of a record after an apply was cancelled. After one Ctrl-C, Terraform
+// waits for the provider. But the user or the CI runner soon sends a second signal, which ends the process.
 const LastWriteTimeout = 5 * time.Second
 
 // Delete deletes the record, also the parts of unfinished writes. It is not an error if the record or its

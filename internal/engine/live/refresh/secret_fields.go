@@ -27,8 +27,8 @@ func (r *refresher) noteSecrets(live observe.LiveObjects) *redact.Redactor {
 		}
 	}
 
-	// Both redactors find a plain word such as "postgres" only where it stands alone. liveSecrets treats the values as
-	// guesses, because only then may [secretFields] hide single lines of a text instead of all of it.
+	// liveSecrets treats the values as guesses, because only then may [secretFields] hide single lines of a text
+	// instead of all of it.
 	liveSecrets := redact.New()
 	liveSecrets.AddGuesses(texts)
 	r.in.Access.Secrets.AddChoices(texts)

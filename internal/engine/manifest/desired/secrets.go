@@ -36,8 +36,7 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 		// The redactor guesses that a value under a key such as "passwordSecret" is secret. That guess is wrong if the
 		// value is the name of a Secret that a pod uses.
 		s.Secrets.DismissGuesses(object.SecretReferences(want.Object)...)
-		// What looks like a secret in a Secret's data is redacted even if the plan shows it elsewhere. AddChoices
-		// redacts a plain word, such as "postgres", only where it stands alone.
+		// What looks like a secret in a Secret's data is redacted even if the plan shows it elsewhere.
 		s.Secrets.AddChoices(object.SecretsIn(want.Object, names))
 
 		for _, text := range derivedData(want) {

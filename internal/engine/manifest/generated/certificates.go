@@ -64,8 +64,8 @@ func WithSigned(values component.Generated, ids []string) []string {
 				all[id] = true
 			}
 			if signed && all[id] && !hasKey(authority) {
-				// A CA whose key is not known cannot sign the new certificate, so it is renewed, too. So is the
-				// password of a hash, which has no key either.
+				// A CA whose key is not known cannot sign the new certificate, so it is renewed, too. A password
+				// has no key either, so renewing its hash also renews the password.
 				all[value.SignedBy] = true
 			}
 		}

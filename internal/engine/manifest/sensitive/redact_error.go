@@ -23,8 +23,7 @@ func (r *Renderer) redactError(ctx context.Context, in spec.Input, err error, lo
 		return nil
 	}
 
-	// Looked-up and generated values are added as choices: a plain word among them, such as the user
-	// "postgres", is only masked where it stands alone.
+	// Looked-up and generated values are added as choices, because they can be plain words, such as a user name.
 	secrets := redact.New(in.Secrets.Sensitive, in.Secrets.Decrypted)
 	for _, text := range lookups.secrets() {
 		secrets.AddChoices(text)

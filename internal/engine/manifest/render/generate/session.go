@@ -277,8 +277,8 @@ func (s *Session) storedResult(c call, function reflect.Type) ([]reflect.Value, 
 		}
 	}
 
-	// A stored hash or certificate is outdated if the user has since changed the password or the CA. The
-	// identity already covers the function, so that comparison is only a safeguard.
+	// A stored hash or certificate is outdated if the user has since changed the password or the CA.
+	// Comparing the function is only a safeguard, because the identity covers it.
 	if !ok || found.Function != c.function || !c.matchesSecrets(found.Value) {
 		return nil, false
 	}

@@ -28,6 +28,14 @@ func thisRun() string {
 	return fmt.Sprintf("%d-%d", id, terraform.started)
 }
 
+// uniqueRun is like [thisRun], but empty if the start time is unknown. In a container, each run can have the same ID.
+func uniqueRun() string {
+	if _, terraform := parent(); terraform.started == 0 {
+		return ""
+	}
+	return thisRun()
+}
+
 // commandLine returns the command line of Terraform, or one empty text if that is unknown.
 func commandLine() []string {
 	if _, terraform := parent(); len(terraform.arguments) > 0 {

@@ -10,5 +10,6 @@ resource "component" "podinfo" {
     }
   }
 
-  values = { replicaCount = 2 }
+  values              = { replicaCount = 2 }
+  pod_failure_timeout = "2m"
 }

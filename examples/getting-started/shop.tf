@@ -29,5 +29,5 @@ resource "component" "shop" {
     replicaCount = 2
   }
 
-  ready_timeout = "5m"
+  pod_failure_timeout = "2m"
 }

@@ -55,6 +55,8 @@ resource "component" "shop" {
   sensitive_values = yamlencode({
     apiToken = var.api_token
   })
+
+  pod_failure_timeout = "2m"
 }
 
 output "status" {

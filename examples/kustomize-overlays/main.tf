@@ -39,6 +39,8 @@ resource "component" "api" {
     directory = "${path.module}/app"
   }
   path = "overlays/${var.environment}"
+
+  pod_failure_timeout = "2m"
 }
 
 output "changes" {

@@ -59,6 +59,8 @@ resource "component" "web" {
     directory = "${path.module}/manifests"
   }
 
+  pod_failure_timeout = "2m"
+
   depends_on = [component.settings]
 }
 

@@ -98,6 +98,8 @@ resource "component" "shop" {
     database = { password = var.database_password }
   }
   values_wo_revision = var.database_password_revision
+
+  pod_failure_timeout = "2m"
 }
 
 output "status" {

@@ -42,7 +42,8 @@ resource "component" "app" {
   }
 
   # A migration can take longer than the default of ten minutes.
-  ready_timeout = "20m"
+  ready_timeout       = "20m"
+  pod_failure_timeout = "2m"
 }
 
 output "changes" {

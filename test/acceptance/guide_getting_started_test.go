@@ -54,12 +54,12 @@ func TestAccGettingStarted(t *testing.T) {
 	// The pods of the test cluster run with any image, unless they say otherwise.
 	const wrong = "replicaCount = 3\n    image = { tag = \"1.99\" }\n    podAnnotations = { \"cluster.test/fail\" = \"image-pull\" }"
 	s.replace("main.tf", "replicaCount = 3", wrong)
-	s.replace("main.tf", `"5m"`, `"5s"`)
-	// The guide waits longer than this test.
-	said := regexp.MustCompile(`after \d+s`).ReplaceAllString(s.applyFails(), "after 30s")
+	s.replace("main.tf", `"2m"`, `"5s"`)
+	// The duration of the apply differs from run to run.
+	said := regexp.MustCompile(`after \d+s`).ReplaceAllString(s.applyFails(), "after 8s")
 	s.guide("getting-started-error", said[strings.Index(said, "Error: "):])
 	s.replace("main.tf", wrong, "replicaCount = 3")
-	s.replace("main.tf", `"5s"`, `"5m"`)
+	s.replace("main.tf", `"5s"`, `"2m"`)
 	s.expectSays(s.apply(),
 		"The previous apply of component NAMESPACE/shop has failed", "Cause: Deployment shop:", "Apply complete!")
 	s.destroy("shop")

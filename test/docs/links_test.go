@@ -36,17 +36,16 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-func TestIndexesListAllPagesOfRules(t *testing.T) {
-	pages, err := fs.Glob(os.DirFS(path.Join(root, "docs")), "guides/rules-*.md")
+// The README links only the first pages, so the index must lead to all others.
+func TestIndexListsAllGuides(t *testing.T) {
+	pages, err := fs.Glob(os.DirFS(path.Join(root, "docs")), "guides/*.md")
 	if err != nil || len(pages) == 0 {
-		t.Fatalf("found no pages of rules: %v", err)
+		t.Fatalf("found no guides: %v", err)
 	}
-	for _, index := range []string{"README.md", "docs/index.md"} {
-		text := readFile(t, index)
-		for _, page := range pages {
-			if !strings.Contains(text, page+")") {
-				t.Errorf("%s: add a link to %s", index, page)
-			}
+	index := readFile(t, "docs/index.md")
+	for _, page := range pages {
+		if !strings.Contains(index, page+")") {
+			t.Errorf("docs/index.md: add a link to %s", page)
 		}
 	}
 }

@@ -10,8 +10,6 @@ resource "component" "podinfo" {
     }
   }
 
-  values = {
-    replicaCount = 2
-    ui           = { message = "Hello from Terraform" }
-  }
+  values              = { replicaCount = 2 }
+  pod_failure_timeout = "2m"
 }

@@ -12,18 +12,26 @@ type advice struct {
 	follow func()
 }
 
+// isImport reports whether the advice concerns one component. The user then also follows that for the other one.
+func (a advice) isImport() bool { return strings.HasPrefix(a.name, "import ") }
+
 // followAdvice follows the first advice in an output that is not among those followed. It reports whether there was one.
-func (h *mishapHistory) followAdvice(said string, followed map[string]bool) bool {
+func (h *mishapHistory) followAdvice(said string, followed map[string]bool) (hasFollowed bool) {
 	for _, d := range diagnosticsIn(said) {
 		next := h.adviceOf(d)
-		if next.follow != nil && !followed[next.name] {
-			h.Logf("as advised: %s", next.name)
-			followed[next.name] = true
-			next.follow()
-			return true
+		if next.follow == nil || followed[next.name] || (hasFollowed && !next.isImport()) {
+			continue
+		}
+
+		h.Logf("as advised: %s", next.name)
+		followed[next.name] = true
+		next.follow()
+		hasFollowed = true
+		if !next.isImport() {
+			break
 		}
 	}
-	return false
+	return hasFollowed
 }
 
 var advisedImport = regexp.MustCompile(`terraform import component\.NAME (\S+)`)
@@ -52,6 +60,10 @@ func (h *mishapHistory) adviceAboutState(d diagnostic) advice {
 	switch {
 	case d.says("add a moved block") && isRenamed:
 		return advice{"add a moved block", func() { h.config.moved = true }}
+
+	case d.says("Run terraform state rm component.NAME, which keeps the component") && isRenamed:
+		// The error is that of the former address, which Terraform tries to destroy.
+		return advice{"forget the former address", func() { h.forget(firstAddress) }}
 
 	case advisedImport.MatchString(d.text):
 		id := advisedImport.FindStringSubmatch(d.text)[1]

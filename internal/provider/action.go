@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/action"
 	"github.com/hashicorp/terraform-plugin-framework/action/schema"
@@ -118,6 +119,12 @@ func (a *componentAction) invoke(
 		operator.Timeout = durationOr(m.Timeout, defaultReadyTimeout)
 		operator.Say = func(line string) { resp.SendProgress(action.InvokeProgressEvent{Message: line}) }
 		err = operation(operator)
+	}
+
+	// Terraform 1.16 drops the warnings of an action that a resource has triggered, unless the action fails. A user
+	// would then take skipped tests for passed ones.
+	for _, warning := range resp.Diagnostics.Warnings() {
+		resp.SendProgress(action.InvokeProgressEvent{Message: warning.Summary() + ". " + strings.TrimSpace(warning.Detail())})
 	}
 
 	if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok {

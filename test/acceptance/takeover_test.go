@@ -164,8 +164,10 @@ func TestAccHelmReleaseOfARepository(t *testing.T) {
 	s := newStory(t, "helmrepository")
 	s.option(registryBlock(server.URL, `username = "me"`, fmt.Sprintf("password = %q", repositoryPassword)))
 	s.install(filepath.Join(packages(t, "1.0.0"), "page-1.0.0.tgz"), "web", map[string]any{"text": "hi"})
-	s.file("import.tf", "import {\n  to = component.web\n  id = \"helm:NAMESPACE/web\"\n}\n")
+	// Without the argument provider, Terraform 1.16 ignores required_providers here.
+	s.file("import.tf", "import {\n  provider = component\n  to = component.web\n  id = \"helm:NAMESPACE/web\"\n}\n")
 	said := s.terraform(failure, "plan", "-no-color", "-input=false", "-generate-config-out=main.tf")
+	s.replace("import.tf", "  provider = component\n", "")
 	s.expectSays(said, `Chart "page" has no repository`)
 	generated, err := os.ReadFile(filepath.Join(s.path, "main.tf"))
 	if err != nil {

@@ -33,7 +33,8 @@ func slowContest() contest {
 		title: "A chart with slow templates",
 		text: `The templates compute for about two seconds, call ` + "`tpl`" + `, and generate no values. Helm evaluates them once in an apply.
 The provider evaluates them in both of Terraform's plans, and for two revisions in a change. The values have
-one unknown key, so a create also tries the chart without that key. The cluster is on the same machine.`,
+one unknown key, so a create also tries the chart without that key. Each plan runs its two evaluations on two cores.
+The cluster is on the same machine.`,
 		figures: []string{create, plan, change, cpuOf(create), cpuOf(change)},
 		sides:   []side{{workload: w, distance: distances[1]}},
 	}

@@ -176,7 +176,9 @@ func TestAccHelmReleaseOfARepository(t *testing.T) {
 	s.file("main.tf",
 		regexp.MustCompile(`repository( *)= null`).ReplaceAllString(string(generated), fmt.Sprintf("repository$1= %q", server.URL)))
 	objects := s.uids("ConfigMap/NAMESPACE/page")
-	s.golden("helm-takeover-repository", strings.ReplaceAll(s.plan(), server.URL, "https://charts.example.com"))
+	// Unlike Terraform 1.11, Terraform 1.16 does not count a repeated warning.
+	neutral := strings.NewReplacer(server.URL, "https://charts.example.com", "(and one more similar warning elsewhere)\n\n", "")
+	s.golden("helm-takeover-repository", neutral.Replace(s.plan()))
 	s.terraform(0, approved...)
 	s.expectSame(objects)
 	s.expectSettled()

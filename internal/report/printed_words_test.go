@@ -26,6 +26,9 @@ func TestAUserNameHidesNoImage(t *testing.T) {
 			after[c.attribute] = c.value
 			r := planOf(t, []string{"update"}, map[string]any{"before": running("1"), "after": after, "after_sensitive": map[string]bool{c.attribute: true}})
 			text := r.Markdown(CommentLimit)
+			if !c.shown && strings.Contains(strings.ReplaceAll(text, "shop-web", ""), "shop") {
+				t.Errorf("the password shows outside the name:\n%s", text)
+			}
 			if strings.Contains(text, "shop-web:2") != c.shown || strings.Contains(text, "shop-web 1 -> 2") != c.shown {
 				t.Errorf("want shown = %v:\n%s", c.shown, text)
 			}

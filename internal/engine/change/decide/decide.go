@@ -219,7 +219,7 @@ func updatesByRecreating(s Situation) bool { return s.Policies.Update == compone
 // remove no edits. If the refresh has found an object with edits to be due, the plan lists it, and it counts as drifted.
 func reapplyIntervalPassed(s Situation) bool {
 	wasApplied := s.Recorded != nil && !s.Recorded.LastApplied.IsZero()
-	// Nor must it replace a CRD that was held back, once no object needs the dropped field any more.
+	// Nor must it remove what Helm has left, or replace a held-back CRD once no object needs the dropped field.
 	mayChangeContent := s.HasEdits || s.HasFieldsOfHelm || s.MayBeHeldBack
 	return wasApplied && !mayChangeContent && IsDueForReapply(s.Policies, s.Now.Sub(s.Recorded.LastApplied))
 }

@@ -86,25 +86,28 @@ func TestRemovedEdits(t *testing.T) {
 	}
 }
 
-func TestTheClockAloneCompletesNoTakeover(t *testing.T) {
-	s := unchanged()
-	s.Recorded.LastApplied = s.Now.Add(-3 * time.Hour)
-	s.HasFieldsOfHelm = true
-	if got := On(s); got != Keep {
-		t.Errorf("an object with fields of Helm gets %s", got)
-	}
-}
+func TestTheClockAloneChangesNoContent(t *testing.T) {
+	for name, arrange := range map[string]func(*Situation){
+		"edits":                       func(s *Situation) { s.HasEdits = true },
+		"fields of Helm":              func(s *Situation) { s.HasFieldsOfHelm = true },
+		"a CRD that may be held back": func(s *Situation) { s.MayBeHeldBack = true },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := unchanged()
+			s.Recorded.LastApplied = s.Now.Add(-3 * time.Hour)
+			if got := On(s); got != Update {
+				t.Errorf("a plain object that is due gets %s", got)
+			}
 
-func TestTheClockAloneRemovesNoEdits(t *testing.T) {
-	s := unchanged()
-	s.Recorded.LastApplied = s.Now.Add(-3 * time.Hour)
-	s.HasEdits = true
-	if got := On(s); got != Keep {
-		t.Errorf("an object that the plan has not listed gets %s", got)
-	}
+			arrange(&s)
+			if got := On(s); got != Keep {
+				t.Errorf("an object that the plan has not listed gets %s", got)
+			}
 
-	s.Drifted = true
-	if got := On(s); got != Update {
-		t.Errorf("a listed object gets %s", got)
+			s.Drifted = true
+			if got := On(s); got != Update {
+				t.Errorf("a listed object gets %s", got)
+			}
+		})
 	}
 }

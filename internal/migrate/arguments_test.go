@@ -49,7 +49,7 @@ var argumentCases = []argumentCase{
 	{`repository = "cm://${var.host}/charts"`, "", "cm:// needs a Helm plugin"},
 	{`version = "~1.2"`, `version = "~1.2" }`, "version is a range"},
 	{`version = "1.2"`, `version = "1.2" }`, "version is a range"},
-	{`skip_crds = var.skip`, `name = "app" skip_crds = var.skip }`, ""},
+	{`skip_crds = var.skip`, `} } skip_crds = var.skip`, ""},
 	{`devel = false`, rest, ""},
 	{`devel = true; version = "1.0.0-rc.1"`, `version = "1.0.0-rc.1" } } }`, ""},
 	{`devel = true`, "", "devel can select a prerelease"},

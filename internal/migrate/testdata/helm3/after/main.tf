@@ -120,9 +120,9 @@ resource "component" "any" {
       name       = "app"
       repository = try(var.release.repository, "")
       version    = try(var.release.version, null)
-      skip_crds  = try(var.release.skip_crds, null)
     }
   }
+  skip_crds       = try(var.release.skip_crds, null)
   ready_timeout   = "${coalesce(try(var.release.timeout, null), 300)}s"
   wait            = try(var.release.wait, false) || try(var.release.atomic, false) ? "Ready" : "Applied"
   on_not_ready    = try(var.release.atomic, false) ? "rollback" : "error"

@@ -93,6 +93,12 @@ func (p *Pool) evaluateEarly(ctx context.Context, in spec.Input) *spec.Evaluatio
 		return nil
 	}
 	defer p.putBack(worker)
+	// No request waits for this goroutine, so a panic in it would end the whole provider.
+	defer func() {
+		if recover() != nil {
+			worker.broken = true
+		}
+	}()
 
 	out, err := worker.render(ctx, Input{Input: in}, newStopwatch(longWait, func() {}))
 	// If the context has ended just as the result arrived, the process is being killed. No rendering may get it.

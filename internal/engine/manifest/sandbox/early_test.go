@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"testing"
 	"time"
 
@@ -182,4 +183,22 @@ func TestARenderingRepeatsAnEarlyEvaluationThatHasFailed(t *testing.T) {
 	if used := pool.early.used.Load(); lookups != 1 || used != 0 {
 		t.Errorf("revision 2 has made %d lookups, and used %d early results", lookups, used)
 	}
+}
+
+type panickingFiles struct{}
+
+func (panickingFiles) Open(string) (fs.File, error) { panic("a bug") }
+
+func TestAPanicInAnEarlyEvaluationIsDropped(t *testing.T) {
+	t.Parallel()
+	pool := eager(t, 2, 2)
+	in := spec.Input{Files: spec.Files{FS: panickingFiles{}}}
+
+	if result := pool.evaluateEarly(t.Context(), in); result != nil {
+		t.Errorf("the result is %v", result)
+	}
+	if len(pool.idle) > 0 {
+		t.Error("the process is kept, although it lacks the files that count as sent")
+	}
+	wantRevision(t, pool, revisions(t, ""), 1)
 }

@@ -61,7 +61,7 @@ func confine(memory int64) {
 
 	// Collect garbage less often than usual, but more eagerly just below the limit at which watchMemory ends the
 	// process.
-	debug.SetGCPercent(200)
+	debug.SetGCPercent(usualPercent)
 	debug.SetMemoryLimit(memory / 8 * 7)
 
 	// A test build for Linux can turn this off, to run the code as other systems do.
@@ -157,6 +157,8 @@ func serve(input io.Reader, output io.Writer, memory uint64) {
 func (s *server) render(text []byte) {
 	s.memoryChecks.Reset(memoryCheckInterval)
 	defer s.memoryChecks.Stop()
+	stopPacing := paceCollector()
+	defer stopPacing()
 
 	// Keep the files of the last rendering, because the provider does not send the same ones again.
 	s.decoder = decoder{text: text, lastFiles: s.decoder.lastFiles, call: s.call}
@@ -182,9 +184,7 @@ func (s *server) render(text []byte) {
 	s.send(renderMessage, result.text)
 
 	// The charts and outputs that the renderer caches must not bring the next source to the memory limit.
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	metrics.Read(live)
-	if live[0].Value.Uint64() >= s.maxKeptHeap {
+	if _, live := readHeap(); live >= s.maxKeptHeap {
 		s.renderer = sensitive.Renderer{}
 	}
 }

@@ -104,7 +104,8 @@ func runSelf(t *testing.T, arg string, env ...string) result {
 	}
 	cmd := exec.Command(program, arg)
 	cmd.Env = append(os.Environ(), env...)
-	output, err := cmd.CombinedOutput()
+	// With make cover, Go's runtime adds a complaint on stderr.
+	output, err := cmd.Output()
 	return result{string(output), err}
 }
 

@@ -29,6 +29,8 @@ type story struct {
 	writes string
 	// defaulted means that the API server restores whatever the object lacks.
 	defaulted bool
+	// recordBefore is the Secret with the component's record before the apply; empty if it does not exist.
+	recordBefore string
 	// withoutRefresh stands for -refresh=false.
 	withoutRefresh bool
 
@@ -66,10 +68,11 @@ func (s story) output(id ID) Output {
 	return Output{Plan: place.Replace(text + "    }\n" + s.warnings), Apply: place.Replace(s.applied + "\nApply complete!")}
 }
 
-// oneObject is a cluster in which only one object exists.
+// oneObject is a cluster in which only one object exists, besides the record.
 type oneObject struct {
 	id        ID
 	states    States
+	record    States
 	writes    Writes
 	defaulted bool
 }
@@ -77,10 +80,13 @@ type oneObject struct {
 func (c oneObject) Writes() Writes { return c.writes }
 
 func (c oneObject) Read(id ID) (States, error) {
-	if !id.is(c.id) {
-		return States{}, nil
+	switch {
+	case id.is(c.id):
+		return c.states, nil
+	case id.is(recordOf("shop/web")):
+		return c.record, nil
 	}
-	return c.states, nil
+	return States{}, nil
 }
 
 func (c oneObject) Defaulted(lacking *unstructured.Unstructured) *unstructured.Unstructured {
@@ -110,6 +116,7 @@ func (s story) cluster(t *testing.T, id ID) oneObject {
 	}
 	c := oneObject{id: id, defaulted: s.defaulted}
 	c.states = States{Before: object(s.before, "0"), After: object(s.after, fmt.Sprint(strings.Count(s.writes, "c")))}
+	c.record = States{Before: object(s.recordBefore, "0")}
 	for _, letter := range s.writes {
 		c.writes = append(c.writes, Write{ID: id, Effect: map[rune]Effect{'c': Creates, 'd': Deletes}[letter], ByOthers: letter == 'o'})
 	}

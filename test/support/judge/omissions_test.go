@@ -1,6 +1,9 @@
 package judge
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 const providerHasA = "metadata: {managedFields: [{manager: terraform-provider-component, fieldsV1: {'f:a': {}}}]}, "
 
@@ -27,6 +30,34 @@ func TestOmittedFields(t *testing.T) {
 		stories[name] = s
 	}
 	play(t, "Widget.example.com/shop/w", stories)
+}
+
+func TestAResumedCreateMustShowWhatItChangesInItsOwnObjects(t *testing.T) {
+	const (
+		omitted = ".a has changed, but the plan does not say so"
+		atNoon  = "metadata: {creationTimestamp: '2026-01-01T12:00:00Z'}"
+	)
+	writtenAt := func(times ...string) string {
+		var entries []string
+		for _, at := range times {
+			entries = append(entries, "{manager: terraform-provider-component, time: '2026-01-01T"+at+"Z', fieldsV1: {'f:a': {}}}")
+		}
+		return "metadata: {managedFields: [" + strings.Join(entries, ", ") + "]}, a: 1"
+	}
+	stories := map[string]story{
+		"an earlier installation has written it": {recordBefore: atNoon, before: writtenAt("11:00:00"), excused: unrecordedIsCreated},
+		"the unfinished create has written it":   {recordBefore: atNoon, before: writtenAt("12:00:01"), finding: omitted},
+		"it is from the second of the record":    {recordBefore: atNoon, before: writtenAt("12:00:00"), finding: omitted},
+		"both have written it":                   {recordBefore: atNoon, before: writtenAt("11:00:00", "12:00:01"), finding: omitted},
+		"its writes are not known":               {recordBefore: atNoon, before: writtenAt(), finding: omitted},
+		"there is no record":                     {before: writtenAt("11:00:00"), finding: omitted},
+	}
+	for name, s := range stories {
+		s.symbol, s.changes, s.warnings = "+", `+ "KEY" = "created (1)"`, "W: will be resumed\n Nothing is destroyed."
+		s.after, s.writes = providerHasA+"a: 2", "u"
+		stories[name] = s
+	}
+	play(t, "ClusterRole.rbac.authorization.k8s.io/web", stories)
 }
 
 func TestOldValues(t *testing.T) {

@@ -67,17 +67,8 @@ func (f FluxSource) At(pin source.Pin) source.Source {
 	return f
 }
 
-// Load fetches the files of the revision.
+// Load fetches the files of the revision that [Reader.Pin] has fixed.
 func (f FluxSource) Load(ctx context.Context) (*source.Artifact, error) {
-	if f.pin.Digest == "" {
-		// No revision is fixed yet, so take the current one.
-		pin, err := f.Resolve(ctx)
-		if err != nil {
-			return nil, err
-		}
-		return f.At(pin).Load(ctx)
-	}
-
 	return source.FluxArtifact{
 		Object:   f.id().String(),
 		Revision: f.pin.Revision,

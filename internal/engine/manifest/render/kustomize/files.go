@@ -1,7 +1,6 @@
 package kustomize
 
 import (
-	"errors"
 	"fmt"
 	"io/fs"
 	"path"
@@ -19,17 +18,16 @@ import (
 // messages contain. No file of a source has this name.
 const sourceRoot = "/component.source"
 
-var errReadOnly = errors.New("the source is read-only")
-
 // sourceFiles is the file system of a source for kustomize. The in-memory file system of kustomize
 // would be a copy, and rejects names with characters such as "+".
 type sourceFiles struct {
+	// FileSystem is nil, and only completes the interface: a build calls nothing but ReadFile and CleanedAbs.
+	filesys.FileSystem
+
 	source fs.FS
 	// fetched are files that take precedence over those of the source.
 	fetched map[string][]byte
 }
-
-var _ filesys.FileSystem = sourceFiles{}
 
 // sourcePath turns a path of kustomize, which has backslashes on Windows, into one of the source. It returns
 // an empty text for a path outside the source.
@@ -43,22 +41,6 @@ func sourcePath(name string) string {
 		return ""
 	}
 	return rest
-}
-
-func (s sourceFiles) stat(name string) (fs.FileInfo, error) {
-	return fs.Stat(s.source, sourcePath(name))
-}
-
-// IsDir implements [filesys.FileSystem].
-func (s sourceFiles) IsDir(name string) bool {
-	info, err := s.stat(name)
-	return err == nil && info.IsDir()
-}
-
-// Exists implements [filesys.FileSystem].
-func (s sourceFiles) Exists(name string) bool {
-	_, err := s.stat(name)
-	return err == nil || s.isFetched(name)
 }
 
 func (s sourceFiles) isFetched(name string) bool { return s.fetched[sourcePath(name)] != nil }
@@ -90,20 +72,10 @@ func (s sourceFiles) ReadFile(name string) ([]byte, error) {
 	return text, err
 }
 
-// ReadDir implements [filesys.FileSystem].
-func (s sourceFiles) ReadDir(name string) ([]string, error) {
-	entries, err := fs.ReadDir(s.source, sourcePath(name))
-	names := make([]string, len(entries))
-	for i, entry := range entries {
-		names[i] = entry.Name()
-	}
-	return names, err
-}
-
 // CleanedAbs implements [filesys.FileSystem]. It returns the folder and the file of a path.
 func (s sourceFiles) CleanedAbs(name string) (filesys.ConfirmedDir, string, error) {
 	clean := filepath.Clean(name)
-	info, err := s.stat(name)
+	info, err := fs.Stat(s.source, sourcePath(name))
 	switch {
 	case s.isFetched(name):
 		// A downloaded file is not in the source, so the error of stat does not count.
@@ -116,41 +88,3 @@ func (s sourceFiles) CleanedAbs(name string) (filesys.ConfirmedDir, string, erro
 	}
 	return filesys.ConfirmedDir(filepath.Dir(clean)), filepath.Base(clean), nil
 }
-
-// Glob implements [filesys.FileSystem].
-func (s sourceFiles) Glob(pattern string) ([]string, error) {
-	found, err := fs.Glob(s.source, sourcePath(pattern))
-	for i, name := range found {
-		found[i] = path.Join(sourceRoot, name)
-	}
-	return found, err
-}
-
-// Walk implements [filesys.FileSystem].
-func (s sourceFiles) Walk(name string, visit filepath.WalkFunc) error {
-	return fs.WalkDir(s.source, sourcePath(name), func(name string, entry fs.DirEntry, err error) error {
-		var info fs.FileInfo
-		if err == nil {
-			info, err = entry.Info()
-		}
-		return visit(path.Join(sourceRoot, name), info, err)
-	})
-}
-
-// Open implements [filesys.FileSystem]. Kustomize does not use it, because it reads whole files.
-func (s sourceFiles) Open(string) (filesys.File, error) { return nil, errReadOnly }
-
-// Create implements [filesys.FileSystem].
-func (s sourceFiles) Create(string) (filesys.File, error) { return nil, errReadOnly }
-
-// Mkdir implements [filesys.FileSystem].
-func (s sourceFiles) Mkdir(string) error { return errReadOnly }
-
-// MkdirAll implements [filesys.FileSystem].
-func (s sourceFiles) MkdirAll(string) error { return errReadOnly }
-
-// RemoveAll implements [filesys.FileSystem].
-func (s sourceFiles) RemoveAll(string) error { return errReadOnly }
-
-// WriteFile implements [filesys.FileSystem].
-func (s sourceFiles) WriteFile(string, []byte) error { return errReadOnly }

@@ -108,7 +108,7 @@ func runKustomize(ctx context.Context, src tree.Tree, fetched map[string][]byte)
 	done := make(chan outcome, 1)
 	go func() {
 		defer object.LockKustomize()()
-		result, err := build(options, sourceFiles{src.FS, fetched}, path.Join(sourceRoot, src.Root()))
+		result, err := build(options, sourceFiles{source: src.FS, fetched: fetched}, path.Join(sourceRoot, src.Root()))
 		done <- outcome{result, err}
 	}()
 	select {

@@ -282,3 +282,22 @@ func expectOnlyNote(t *testing.T, given files, want string) {
 		t.Errorf("want the note %q, got:\n%s", want, notes)
 	}
 }
+
+func TestAModuleGetsOnlyTheAliasesThatItLacks(t *testing.T) {
+	for declared, want := range map[string]string{
+		"[component.us]":               "[component.eu, component.us]",
+		"[component.us, component.eu]": "[component.us, component.eu]",
+	} {
+		after, notes := convert(t, files{
+			"main.tf": lines(`provider "helm" { alias = "eu" }; module "app" {; source = "./app"; providers = { helm.eu = helm.eu }; }`),
+			"app/main.tf": lines(`terraform {; required_providers {; `+
+				`helm = { source = "hashicorp/helm", configuration_aliases = [helm.eu] }; `+
+				`component = { source = "kubewave/component", configuration_aliases = `+declared+` }; }; }`) +
+				releaseWith("provider = helm.eu"),
+		})
+		got := after["app/main.tf"]
+		if !strings.Contains(got, `resource "component"`) || !strings.Contains(got, "configuration_aliases = "+want) {
+			t.Errorf("want a component, and the aliases %s. Got:\n%s\n%s", want, got, notes)
+		}
+	}
+}

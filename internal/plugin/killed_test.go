@@ -16,6 +16,24 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
 
+// withAnApply returns a plugin and its output. The component web is being applied, by a run that last renewed its Lease at a time.
+func withAnApply(t *testing.T, renewed time.Time) (*Plugin, *strings.Builder) {
+	t.Helper()
+	p, out, _ := counted(t, testcluster.Kubeconfig(t), "")
+	p.Namespace = newNamespace(t, p.Access)
+	rec := &record.Record{Namespace: p.Namespace, Name: "web", Phase: record.Processing, Reason: record.ReasonApplying}
+	lease := &unstructured.Unstructured{}
+	err := yaml.Unmarshal(fmt.Appendf(nil, `{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {namespace: %s, name: component.web},
+spec: {holderIdentity: elsewhere, renewTime: %q}}`, p.Namespace, renewed.UTC().Format(metav1.RFC3339Micro)), lease)
+	if err == nil {
+		_, err = p.Access.Cluster.Create(t.Context(), cluster.LeaseType, lease, cluster.Persist)
+	}
+	if err := errors.Join(err, record.NewStore(p.Access.Cluster, p.Namespace, "web").Save(t.Context(), rec)); err != nil {
+		t.Fatal(err)
+	}
+	return p, out
+}
+
 func TestAKilledApplyDoesNotCountAsRunning(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct {
@@ -27,18 +45,7 @@ func TestAKilledApplyDoesNotCountAsRunning(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p, out, _ := counted(t, testcluster.Kubeconfig(t), "")
-			p.Namespace = newNamespace(t, p.Access)
-			rec := &record.Record{Namespace: p.Namespace, Name: "web", Phase: record.Processing, Reason: record.ReasonApplying}
-			lease := &unstructured.Unstructured{}
-			err := yaml.Unmarshal(fmt.Appendf(nil, `{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {namespace: %s, name: component.web},
-spec: {holderIdentity: elsewhere, renewTime: %q}}`, p.Namespace, time.Now().Add(-test.renewed).UTC().Format(metav1.RFC3339Micro)), lease)
-			if err == nil {
-				_, err = p.Access.Cluster.Create(t.Context(), cluster.LeaseType, lease, cluster.Persist)
-			}
-			if err := errors.Join(err, record.NewStore(p.Access.Cluster, p.Namespace, "web").Save(t.Context(), rec)); err != nil {
-				t.Fatal(err)
-			}
+			p, out := withAnApply(t, time.Now().Add(-test.renewed))
 			if err := p.List(t.Context()); err != nil || !strings.Contains(out.String(), test.state) {
 				t.Errorf("want the state %s; got %v\n%s", test.state, err, out)
 			}
@@ -47,5 +54,16 @@ spec: {holderIdentity: elsewhere, renewTime: %q}}`, p.Namespace, time.Now().Add(
 				t.Errorf("want the result %s; got %v\n%s", test.result, err, out)
 			}
 		})
+	}
+}
+
+func TestAWatchEndsWhenNobodyRenewsTheLease(t *testing.T) {
+	t.Parallel()
+	// The clock of the other machine is ahead, so only the missing renewals tell.
+	p, out := withAnApply(t, time.Now().Add(time.Hour))
+	p.Access.Leases.Duration = time.Second
+	err := p.Status(t.Context(), "web", StatusOptions{Watch: true, Timeout: time.Minute})
+	if !errors.Is(err, ErrNotReady) || !strings.Contains(out.String(), "has stopped without a result") {
+		t.Errorf("got %v\n%s", err, out)
 	}
 }

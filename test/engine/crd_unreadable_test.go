@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -78,6 +79,8 @@ func TestAnUnreadableTypeDoesNotBlockItsRepair(t *testing.T) {
 	r.engine.Access().ReadTimeout = 2 * time.Second
 	t.Run("an aggregated API server is down", func(t *testing.T) { r.in(t).repairAggregatedAPI() })
 	t.Run("a conversion webhook is down", func(t *testing.T) { r.in(t).repairConversion() })
+	t.Run("an update breaks the conversion webhook", func(t *testing.T) { r.in(t).rollBackConversion() })
+	t.Run("the conversion webhook never starts", func(t *testing.T) { r.in(t).blameOperator() })
 }
 
 // The APIService of a CRD stands for any. It is down while it points to a Service that does not exist.
@@ -140,4 +143,44 @@ func (r *rig) repairConversion() {
 	_, err = s.apply()
 	r.wantError(err, "Gadget.GROUP/NAMESPACE/second", "it has not announced an adoption")
 	r.wantFields(map[string]any{"ConfigMap/operator data.version": "three", "Gadget.GROUP/second metadata.labels": nil})
+}
+
+// apart gives the objects of [converter.manifests] other names, so that several components can have them.
+func apart(name, manifests string) string {
+	return strings.NewReplacer("GROUP", name+".GROUP", "{name: operator}", "{name: "+name+"}").Replace(manifests)
+}
+
+func (r *rig) rollBackConversion() {
+	webhook := newConverter(r.T)
+	s := r.story("broken", apart("broken", webhook.manifests("one", 1)))
+	s.component.OnNotReady = component.NotReadyRollsBack
+	s.mustApply()
+	gadgets := r.client(r.parse("{apiVersion: broken.GROUP/v2, kind: Gadget, metadata: {name: g}}")[0])
+
+	// The webhook fails after the update has written the instance, and works again when its operator is restored.
+	r.wire.onceBefore(writesTo("jobs/fails"), func() {
+		webhook.down.Store(true)
+		// The API server answers from its cache until any instance changes.
+		r.create("{apiVersion: broken.GROUP/v1, kind: Gadget, metadata: {name: other}}")
+		r.eventually("the type is unreadable", func() bool {
+			_, err := gadgets.List(r.Context(), metav1.ListOptions{})
+			return err != nil
+		})
+		r.wire.onceBefore(writesTo("configmaps/broken"), func() { webhook.down.Store(false) })
+	})
+	s.write(apart("broken", webhook.manifests("two", 2)) + failingJob)
+	_, err := s.apply()
+	r.wantError(err, "was rolled back")
+	r.wantFields(map[string]any{"ConfigMap/broken data.version": "one", "Gadget.broken.GROUP/g spec.size": int64(1)})
+}
+
+// An instance cannot be written until the timeout, and the error names the workload that it probably needs.
+func (r *rig) blameOperator() {
+	webhook := newConverter(r.T)
+	webhook.down.Store(true)
+	s := r.story("stuck", apart("stuck", webhook.manifests("one", 1))+broken(pods("webhook", 1), "not-ready")+pods("idle", 0))
+	// The second apply finds the definition and the workloads of the first.
+	for range 2 {
+		r.wantSays(s.timesOut("conversion webhook"), "Deployment.apps/NAMESPACE/webhook")
+	}
 }

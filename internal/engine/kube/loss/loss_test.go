@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
@@ -138,6 +139,18 @@ func TestFindPVCsAndPods(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, dataOwner.PVCs); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestWithoutAListOfPodsTheStatusTellsOfSurplusOnes(t *testing.T) {
+	for pods, want := range map[int64][]bool{1: {false, false, false}, 2: {false, true, true}} {
+		dataOwner := DataOwner{Rules: Rules{Replicas: "1"}, PVCs: []PVC{{Ordinal: 0}, {Ordinal: 1}, {Ordinal: 2}}}
+		dataOwner.AssumePods(&unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"replicas": pods}}})
+		for i, pvc := range dataOwner.PVCs {
+			if pvc.Surplus != want[i] {
+				t.Errorf("with %d pods, the PVC of replica %d is surplus: %t", pods, i, pvc.Surplus)
+			}
+		}
 	}
 }
 

@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -67,6 +69,36 @@ func TestTheMostUrgentComponentCounts(t *testing.T) {
 		reports = slices.Insert(reports, (i+1)/2, &Report{Health: word})
 		if got := Worst(reports).Health; got != word {
 			t.Errorf("got %s, want %s", got, word)
+		}
+	}
+}
+
+func TestTheGraceOfAnObjectWithoutPodsBeginsWithItsCondition(t *testing.T) {
+	access, owner := session.New(session.Options{}), component.Owner{Hash: "ours"}
+	id := object.ID{Group: "example.org", Kind: "Queue", Namespace: "shop", Name: "orders"}
+	rec := &record.Record{Phase: record.Ready, Inventory: []record.Item{{Key: "orders", ID: id, Phase: record.ItemReady, Planned: "{}"}}}
+	ago := func(d time.Duration) string { return time.Now().Add(-d).Format(time.RFC3339) }
+
+	for since, want := range map[string]Word{ago(time.Minute): Healthy, ago(2 * time.Hour): Degraded, "": Degraded} {
+		live := &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": "example.org/v1",
+			"kind":       "Queue",
+			"status": map[string]any{
+				"conditions": []any{map[string]any{"type": "Ready", "status": "False", "lastTransitionTime": since}},
+			},
+		}}
+		live.SetLabels(map[string]string{access.OwnerLabels().Owner(): owner.Hash})
+		// As in a list of many namespaces, the pods of all were read at once. There are none.
+		r := newReporter(access, observe.LiveObjects{id: live}, time.Hour)
+		r.allNamespaces = true
+		r.pods[""] = &diagnosis.Descendants{}
+
+		report, err := r.report(t.Context(), rec, owner)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if report.Health != want {
+			t.Errorf("unready since %q: got %s, want %s", since, report.Health, want)
 		}
 	}
 }

@@ -378,6 +378,47 @@ data: {{ dict "ca" $ca "signed" $signed "caWithKey" $caWithKey "withKey" $withKe
 	}
 }
 
+func TestACertificateFollowsTheKeyAndTheCAOfTheUser(t *testing.T) {
+	const head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: "
+	draw := func() map[string]string {
+		return dataOf(mustRender(t, helmChart(t, map[string]string{"templates/a.yaml": head +
+			`{{ $ca := genCAWithKey "ca" 9 (genPrivateKey "ecdsa") }}` +
+			`{{ dict "ca" $ca.Cert "caKey" $ca.Key "key" (genPrivateKey "ecdsa") | toJson }}`})))
+	}
+	one, other := draw(), draw()
+	in := helmChart(t, map[string]string{"templates/a.yaml": head +
+		`{{ $ca := buildCustomCert (b64enc .Values.ca) (b64enc .Values.caKey) }}` +
+		`{{ dict "cert" (genSignedCertWithKey "web" nil nil 9 $ca .Values.key).Cert | toJson }}`})
+	in.Values = map[string]any{"ca": one["a/ca"], "caKey": one["a/caKey"], "key": one["a/key"]}
+	first := mustRender(t, in)
+	in.Generated = first.Generated
+
+	for name, test := range map[string]struct {
+		ofCA, ofKey map[string]string
+		stays       bool
+	}{
+		"both stay":       {one, one, true},
+		"the CA changes":  {other, one, false},
+		"the key changes": {one, other, false},
+	} {
+		in.Values = map[string]any{"ca": test.ofCA["a/ca"], "caKey": test.ofCA["a/caKey"], "key": test.ofKey["a/key"]}
+		cert := dataOf(mustRender(t, in))["a/cert"]
+		if stays := cert == dataOf(first)["a/cert"]; stays != test.stays {
+			t.Errorf("%s: the certificate stays: %t", name, stays)
+		}
+
+		pair, err := tls.X509KeyPair([]byte(cert), []byte(test.ofKey["a/key"]))
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		roots := x509.NewCertPool()
+		roots.AppendCertsFromPEM([]byte(test.ofCA["a/ca"]))
+		if _, err := pair.Leaf.Verify(x509.VerifyOptions{Roots: roots}); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
 // TestGeneratedErrors: messages name the places that the author of a chart finds.
 func TestGeneratedErrors(t *testing.T) {
 	for name, test := range map[string]struct{ text, want string }{

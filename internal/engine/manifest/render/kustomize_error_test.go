@@ -64,6 +64,14 @@ func TestKustomizeRefusals(t *testing.T) {
 			[]string{"Widget.ex.io/w, from a.yaml, document 1, line 1: .spec.big: kustomize would change 9007199254740993 to 9007199254740992. " +
 				"Quote it in the manifest"},
 		},
+		"patches that leave no valid objects": {
+			map[string]string{
+				"kustomization.yaml": "resources: [a.yaml, b.yaml]\npatches:\n- path: p.yaml\n- target: {name: b}\n  patch: |-\n" +
+					"    - {op: remove, path: /apiVersion}\n",
+				"a.yaml": configMap("a"), "b.yaml": configMap("b"), "p.yaml": configMap("a") + "data: {ratio: .nan}\n",
+			},
+			[]string{"ConfigMap/a, from a.yaml, document 1, line 1: ", "b.yaml, document 1, line 1: apiVersion is missing"},
+		},
 		"a date that becomes a timestamp": {
 			map[string]string{
 				"kustomization.yaml": "resources: [a.yaml]\n",

@@ -3,6 +3,8 @@ package sandbox
 import (
 	"fmt"
 	"os"
+	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
@@ -38,4 +40,30 @@ func TestIdleProcessesReturnTheirGarbage(t *testing.T) {
 		}
 		return nil
 	})
+}
+
+func TestACrashIsReportedWithoutItsStacks(t *testing.T) {
+	t.Parallel()
+	pool := sized(t, 1, 1)
+	pool.warm()
+	worker := pool.idle[0]
+	in := input(t, map[string]string{
+		"Chart.yaml":       "apiVersion: v2\nname: c\nversion: 1.0.0\n",
+		"templates/a.yaml": configMap("a") + `{{ $_ := lookup "v1" "Pod" "ns" "a" }}`,
+	})
+	in.Lookup = func(lookup.Query) (map[string]any, error) {
+		// Go's runtime answers this signal like a fatal error: it prints all stacks, and exits.
+		err := worker.command.Process.Signal(syscall.SIGQUIT)
+		<-worker.ended
+		return nil, err
+	}
+
+	_, err := pool.Render(t.Context(), in)
+	if err == nil || !strings.Contains(err.Error(), "ended unexpectedly") || strings.Contains(err.Error(), "goroutine") {
+		t.Errorf("the error is %v", err)
+	}
+	if printed := worker.stderr.String(); !strings.HasPrefix(printed, "SIGQUIT") || len(printed) > 4096 {
+		t.Errorf("want only the beginning of the output, got:\n%s", printed)
+	}
+	renderAll(t, pool, 1, input(t, map[string]string{"a.yaml": configMap("a")}))
 }

@@ -223,3 +223,28 @@ func TestMessagesHideSecretsAndTheirParts(t *testing.T) {
 		})
 	}
 }
+
+func TestSecretsOfAClusterWhoseKubeconfigIsLookedUp(t *testing.T) {
+	const kubeconfig = "apiVersion: v1\nkind: Config\ncurrent-context: edge\n"
+	in := files(t, map[string]string{".component-config.yaml": "", "x.yaml": configMap("x") + `
+{{- $edge := (lookup "v1" "Secret" "app" "edge").data.config | b64dec }}
+data:
+  level: "{{ (lookupWithKubeConfig "v1" "ConfigMap" "app" "db" $edge).data.level }}"
+  sum: "{{ (lookupWithKubeConfig "v1" "Secret" "app" "db" $edge).data.password | sha1sum }}"`})
+	in.Lookup = func(q lookup.Query) (map[string]any, error) {
+		switch {
+		case q.Cluster != lookup.Other:
+			return secretNamed("edge", map[string]string{"config": kubeconfig}), nil
+		case q.Kubeconfig != kubeconfig:
+			t.Errorf("a cluster is asked with the kubeconfig %q", q.Kubeconfig)
+			return nil, nil
+		case q.Kind == "ConfigMap":
+			return map[string]any{"data": map[string]any{"level": "info"}}, nil
+		}
+		return secretNamed("db", map[string]string{"password": "hunter2hunter2"}), nil
+	}
+
+	if diff := cmp.Diff([]string{"/data/sum"}, mustRender(t, in).LookedUp[idOf("ConfigMap", "x")]); diff != "" {
+		t.Errorf("secret leaves (-want +got):\n%s", diff)
+	}
+}

@@ -16,7 +16,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
 
-// withAnApply returns a plugin and its output. The component web is being applied, by a run that last renewed its Lease at a time.
+// withAnApply records a running apply of the component web, with the last renewal of its Lease. It returns a plugin
+// for that namespace, and its output.
 func withAnApply(t *testing.T, renewed time.Time) (*Plugin, *strings.Builder) {
 	t.Helper()
 	p, out, _ := counted(t, testcluster.Kubeconfig(t), "")

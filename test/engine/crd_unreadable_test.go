@@ -178,9 +178,10 @@ func (r *rig) rollBackConversion() {
 func (r *rig) blameOperator() {
 	webhook := newConverter(r.T)
 	webhook.down.Store(true)
+	// The Deployment idle becomes ready while the apply retries the write.
 	s := r.story("stuck", apart("stuck", webhook.manifests("one", 1))+broken(pods("webhook", 1), "not-ready")+pods("idle", 0))
 	// The second apply finds the definition and the workloads of the first.
 	for range 2 {
-		r.wantSays(s.timesOut("conversion webhook"), "Deployment.apps/NAMESPACE/webhook")
+		r.wantSays(s.timesOut("conversion webhook"), "Deployment.apps/NAMESPACE/webhook   InProgress")
 	}
 }

@@ -70,7 +70,10 @@ func TestKustomizeRefusals(t *testing.T) {
 					"    - {op: remove, path: /apiVersion}\n",
 				"a.yaml": configMap("a"), "b.yaml": configMap("b"), "p.yaml": configMap("a") + "data: {ratio: .nan}\n",
 			},
-			[]string{"ConfigMap/a, from a.yaml, document 1, line 1: ", "b.yaml, document 1, line 1: apiVersion is missing"},
+			[]string{
+				"ConfigMap/a, from a.yaml, document 1, line 1: json: unsupported value: NaN",
+				"b.yaml, document 1, line 1: apiVersion is missing",
+			},
 		},
 		"a date that becomes a timestamp": {
 			map[string]string{

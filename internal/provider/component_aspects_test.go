@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -12,21 +13,18 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-func TestEachArgumentSaysWhetherItRunsUpgradeHooks(t *testing.T) {
-	counted := []string{
-		"dependencies", "export", "values_wo_revision", "regenerate",
-		"values_wo", // It counts through values_wo_revision.
-	}
-	for _, name := range slices.Concat(handlingAttributes, clusterAttributes) {
-		if slices.Contains(counted, name) == slices.Contains(component.UncountedArguments, name) {
-			t.Errorf("Does a change of %s run upgrade hooks? If so, list it only in this test, and otherwise only in UncountedArguments.", name)
-		}
-	}
+func TestEachArgumentOfTheSchemaIsClassifiedOnce(t *testing.T) {
 	schema := componentSchema()
-	for _, name := range slices.Concat(counted, component.UncountedArguments) {
-		if schema.Attributes[name] == nil && schema.Blocks[name] == nil {
-			t.Errorf("%s is no argument of a component", name)
+	want := slices.Collect(maps.Keys(schema.Blocks))
+	for name, attribute := range schema.Attributes {
+		if !attribute.IsComputed() {
+			want = append(want, name)
 		}
+	}
+	slices.Sort(want)
+
+	if diff := cmp.Diff(want, slices.Sorted(slices.Values(component.Arguments))); diff != "" {
+		t.Errorf("the table in engine/component/arguments.go differs from the schema:\n%s", diff)
 	}
 }
 

@@ -9,6 +9,7 @@
 //
 // Begin with component.go, then want.go.
 //
+//   - Which arguments of the resource change the objects, or run upgrade hooks? arguments.go.
 //   - Where do files and values come from? source.go, inputs.go, assignment.go, patches.go.
 //   - What are the names and defaults of policies? policies.go, annotations.go.
 //   - How does an object name its owner? owner_labels.go has the ownership labels, and owner.go the owner ID.

@@ -28,13 +28,10 @@ func ChangedInputs(c component.Component, in *inputs.Set, rec *record.Record) []
 	}
 
 	maps.DeleteFunc(changed, func(name string, differs bool) bool {
-		return !differs || slices.Contains(readFromState, name)
+		return !differs || slices.Contains(component.ArgumentsReadFromState, name)
 	})
 	return slices.Sorted(maps.Keys(changed))
 }
-
-// readFromState are the inputs that a refresh or a deletion takes from the state, and not from the record.
-var readFromState = []string{"service_account_name", "sticky"}
 
 // inputTexts returns the inputs that affect objects, in a form that can be compared.
 func inputTexts(all map[string]any) map[string]string {

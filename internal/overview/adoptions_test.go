@@ -39,7 +39,7 @@ func TestOverviewOfAdoptions(t *testing.T) {
 	} {
 		c := Change{
 			After:             texts{test.key: "{x: 2}"},
-			Entries:           texts{test.key: test.entry},
+			Entries:           EntriesSince(nil, texts{test.key: test.entry}),
 			CreatesNamespaces: true,
 		}
 		if test.before != "" {

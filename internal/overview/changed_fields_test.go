@@ -55,7 +55,7 @@ func TestASmallChangeNamesItsFields(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := complete(t, update(web, test.before, test.after), test.privacy)
-			c.Entries = texts{web: test.entry}
+			c.Entries = EntriesSince(nil, texts{web: test.entry})
 			if diff := cmp.Diff(test.want, strings.Join(Of(c, nil)[1:], "\n")); diff != "" {
 				t.Error(diff)
 			}
@@ -126,7 +126,7 @@ func TestChecksumsComeLast(t *testing.T) {
 		"{hostname: v$}": "Restarts: Deployment web, 1 pod: hostname, annotations.checksum",
 	} {
 		c := edits{web: "{spec: {template: {metadata: {annotations: {checksum: v$}}, spec: " + spec + "}}}"}.change(t)
-		c.Entries[web] = "updated (2); restarts 1 pod"
+		c.Entries[web] = ParseEntry("updated (2); restarts 1 pod")
 		if diff := cmp.Diff([]string{Title, want}, Of(c, nil)); diff != "" {
 			t.Error(diff)
 		}

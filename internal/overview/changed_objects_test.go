@@ -16,7 +16,7 @@ type edits map[string]string
 
 func (e edits) change(t *testing.T) Change {
 	t.Helper()
-	c := Change{Before: texts{}, After: texts{}, Entries: texts{}}
+	c := Change{Before: texts{}, After: texts{}, Entries: map[string]Entry{}}
 	for key, manifest := range e {
 		c.Before[key] = strings.ReplaceAll(manifest, "$", "1")
 		c.After[key] = strings.ReplaceAll(manifest, "$", "0")
@@ -76,7 +76,7 @@ func TestChangedFieldsCrowdOutNothing(t *testing.T) {
 			all[fmt.Sprint("ConfigMap/shop/a", i)] = fmt.Sprintf("{data: {key%d: v$}}", i/2)
 		}
 		c := all.change(t)
-		c.Entries = entries
+		c.Entries = EntriesSince(nil, entries)
 		c.Deleted = []string{"Secret/shop/old"}
 		return Of(c, Order{"wave 1 of 2: Role app", "wave 2 of 2: Deployment web"})
 	}
@@ -143,7 +143,7 @@ func TestWhatRunsAgainHasMoreThanNewLabels(t *testing.T) {
 			c := test.edits.change(t)
 			c.Hooks = test.hooks
 			for key := range test.edits {
-				c.Entries[key] = Entry{Verb: test.verb, Apply: 2}.String()
+				c.Entries[key] = Entry{Verb: test.verb, Apply: 2}
 			}
 			if diff := cmp.Diff([]string{Title, test.want}, Of(c, nil)); diff != "" {
 				t.Error(diff)

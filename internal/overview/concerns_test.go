@@ -15,12 +15,12 @@ func TestConcerns(t *testing.T) {
 		return "{rules: [{apiGroups: [''], resources: [namespaces], verbs: [" + verbs + "]}]}"
 	}
 	recreated := func(hooks ...Hook) Change {
-		return Change{Before: texts{account: "{}"}, After: texts{account: "{}"}, Entries: texts{account: "recreated (2)"}, Hooks: hooks}
+		return Change{Before: texts{account: "{}"}, After: texts{account: "{}"}, Entries: EntriesSince(nil, texts{account: "recreated (2)"}), Hooks: hooks}
 	}
 	mayRecreate := func(c Change, keys ...string) Change {
-		c.Entries = texts{}
+		c.Entries = map[string]Entry{}
 		for _, key := range keys {
-			c.Entries[key] = Entry{Verb: UpdatedOrRecreated, Apply: 2}.String()
+			c.Entries[key] = Entry{Verb: UpdatedOrRecreated, Apply: 2}
 		}
 		return c
 	}
@@ -58,7 +58,7 @@ func TestConcerns(t *testing.T) {
 			want: "redis 7.4-alpine -> 8 and 1 more",
 		},
 		"a workload is recreated although it is a hook": {
-			change: Change{Before: texts{web: "{}"}, After: texts{web: "{}"}, Entries: texts{web: "recreated (2)"}, Hooks: []Hook{{"pre-upgrade", web}}},
+			change: Change{Before: texts{web: "{}"}, After: texts{web: "{}"}, Entries: EntriesSince(nil, texts{web: "recreated (2)"}), Hooks: []Hook{{"pre-upgrade", web}}},
 			want:   "recreates Deployment web; downtime: Deployment web",
 		},
 		"a policy to recreate does not replace the image": {

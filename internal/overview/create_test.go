@@ -24,7 +24,7 @@ func installation() Change {
 			"Namespace/own":                   "{x: 1}", "Secret/own/a": "{x: 1}", "Secret/kube-system/a": "{x: 1}",
 			"Service/shop/old": "{x: 1}", "ConfigMap/theirs/a": "{x: 1}",
 		},
-		Entries: texts{"Service/shop/old": "adopted (1)", "ConfigMap/theirs/a": "patched (1)"},
+		Entries: EntriesSince(nil, texts{"Service/shop/old": "adopted (1)", "ConfigMap/theirs/a": "patched (1)"}),
 		Hooks:   []Hook{{"pre-install", "Job.batch/shop/migrate"}},
 	}
 }
@@ -125,7 +125,7 @@ func TestALargeOverviewCountsWhatDoesNotFit(t *testing.T) {
 
 func TestTheImageOfAnAdoptedObjectIsNotCalledNew(t *testing.T) {
 	c := installation()
-	c.Entries[web] = "adopted (1)"
+	c.Entries[web] = ParseEntry("adopted (1)")
 	if got := strings.Join(Of(complete(t, c, diff.Privacy{}), nil), "\n"); !strings.Contains(got, "Deployment web: web:1\n") {
 		t.Error(got)
 	}

@@ -61,7 +61,7 @@ func TestWhichWorkloadsEndAllPods(t *testing.T) {
 		"a recreated set keeps its pod": {db, ifImmutable, "replicas: 1, " + pvc, "replicas: 1, " + largerPVC, RestartNone},
 	} {
 		c := complete(t, update(test.key, "spec: {"+test.before+"}", "spec: {"+test.after+"}"), diff.Privacy{})
-		c.Entries = texts{test.key: test.entry}
+		c.Entries = EntriesSince(nil, texts{test.key: test.entry})
 		if got := c.endsAllPods(test.key); got != test.want {
 			t.Errorf("%s: got %d, want %d", name, got, test.want)
 		}
@@ -69,12 +69,12 @@ func TestWhichWorkloadsEndAllPods(t *testing.T) {
 }
 
 func TestTheDowntimeOfManyWorkloadsFitsAScreen(t *testing.T) {
-	c := Change{Before: texts{}, After: texts{}, Entries: texts{}}
+	c := Change{Before: texts{}, After: texts{}, Entries: map[string]Entry{}}
 	add := func(key, restart string) {
 		const spec = "replicas: 1, strategy: {type: Recreate}"
 		c.Before[key] = workload(parseKey(key).name+":1", spec)
 		c.After[key] = workload(parseKey(key).name+":2", spec)
-		c.Entries[key] = "updated (2); " + restart + " 1 pod"
+		c.Entries[key] = ParseEntry("updated (2); " + restart + " 1 pod")
 	}
 	add("StatefulSet.apps/shop/db", "restarts")
 	add(web, "may restart")

@@ -61,3 +61,15 @@ func TestEveryVerbOfAnApplyHasAnAction(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheEntriesOfThisApplyCount(t *testing.T) {
+	before := texts{"kept": "updated (2): .a; restarts 2 pods", "changed": "created (1)", "removed": "created (1)"}
+	after := texts{"kept": before["kept"], "changed": "updated (3): .b; may restart 1 pod", "new": "created (3)"}
+	want := map[string]Entry{
+		"changed": {Verb: Updated, Apply: 3, Fields: ".b", Restart: RestartPossible, Pods: "1 pod"},
+		"new":     {Verb: Created, Apply: 3},
+	}
+	if diff := cmp.Diff(want, EntriesSince(before, after)); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -26,7 +26,7 @@ func (c Change) exposureOf(key string) string {
 		return ""
 	}
 
-	e := exposure{c.statesOf(key), ParseEntry(c.Entries[key]).Verb}
+	e := exposure{c.statesOf(key), c.Entries[key].Verb}
 	switch text := describe(e); {
 	case text == "":
 		return ""

@@ -57,7 +57,7 @@ metadata: {annotations: {service.beta.kubernetes.io/load-balancer-source-ranges:
 		"fields of the wrong type": {service, "{spec: {type: {a: 1}}}", "{spec: {type: [1], loadBalancerSourceRanges: 1}}", Updated, ""},
 	} {
 		c := complete(t, update(test.key, test.before, test.after), diff.Privacy{IsSecret: isPassword})
-		c.Entries = texts{test.key: test.verb.String()}
+		c.Entries = EntriesSince(nil, texts{test.key: test.verb.String()})
 		if got := c.exposureOf(test.key); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}

@@ -19,7 +19,7 @@ func resized(t *testing.T, workloads int) Change {
 	}
 	c := all.change(t)
 	for key := range all {
-		c.Entries[key] = "updated (2); restarts 1 pod"
+		c.Entries[key] = ParseEntry("updated (2); restarts 1 pod")
 	}
 	return c
 }
@@ -54,7 +54,7 @@ func TestTwoLinesFitTheScreenAndCountTheRest(t *testing.T) {
 		}
 		const key = "ConfigMap/shop/settings"
 		c := edits{key: "{data: {" + strings.Join(data, ", ") + "}}"}.change(t)
-		c.Entries[key] = "recreated (2)"
+		c.Entries[key] = ParseEntry("recreated (2)")
 		lines := Of(c, nil)
 		text := strings.Join(lines, "\n")
 		ending := fmt.Sprintf(" and %d more; is recreated", keys-strings.Count(text, "data."))
@@ -126,7 +126,7 @@ func TestAFullOverviewNamesTheTopicsOfARestart(t *testing.T) {
 	}
 	c := all.change(t)
 	for key := range all {
-		c.Entries[key] = "updated (2); restarts 1 pod"
+		c.Entries[key] = ParseEntry("updated (2); restarts 1 pod")
 	}
 
 	text := strings.Join(Of(c, nil), "\n")

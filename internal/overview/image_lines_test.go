@@ -40,7 +40,7 @@ func TestWorkloadsWithTheSameImages(t *testing.T) {
 			c := complete(t, Change{
 				Before:  texts{primary: database(1, "RollingUpdate"), replicas: database(1, test.strategy)},
 				After:   texts{primary: database(2, "RollingUpdate"), replicas: database(2, test.strategy)},
-				Entries: texts{primary: "updated (2); restarts 1 pod", replicas: test.entry},
+				Entries: EntriesSince(nil, texts{primary: "updated (2); restarts 1 pod", replicas: test.entry}),
 			}, diff.Privacy{})
 			if difference := cmp.Diff(append([]string{Title, "Images:"}, test.want...), Of(c, nil)); difference != "" {
 				t.Error(difference)
@@ -56,12 +56,12 @@ func TestSharedImageLinesLoseNoName(t *testing.T) {
 	withProxy := func(version int) string {
 		return fmt.Sprintf("{spec: {containers: [{name: a, image: 'app:%d'}, {name: b, image: 'proxy:%[1]d'}]}}", version)
 	}
-	c := Change{Before: texts{}, After: texts{}, Entries: texts{}}
+	c := Change{Before: texts{}, After: texts{}, Entries: map[string]Entry{}}
 	for pods := 2; pods < 8; pods++ {
 		key := fmt.Sprintf("Deployment.apps/shop/a-worker-of-the-queue-for-orders-%d", pods)
 		c.Before[key] = withProxy(1)
 		c.After[key] = withProxy(2)
-		c.Entries[key] = fmt.Sprintf("updated (2); restarts %d pods", pods)
+		c.Entries[key] = ParseEntry(fmt.Sprintf("updated (2); restarts %d pods", pods))
 	}
 	got := strings.Join(Of(complete(t, c, diff.Privacy{}), nil), "\n")
 	for key := range c.After {

@@ -51,7 +51,7 @@ func (i *images) add(c Change, s states) bool {
 	}
 
 	for _, change := range changes {
-		if ParseEntry(c.Entries[s.key]).Verb == Adopted {
+		if c.Entries[s.key].Verb == Adopted {
 			change = strings.TrimSuffix(change, " (new)") // The object may run it already.
 		}
 		i.changes.add(imageChange{change, pods}, s.key)
@@ -60,8 +60,7 @@ func (i *images) add(c Change, s states) bool {
 }
 
 // podsOf returns what an entry of the attribute "changes" says about pods, such as "restarts 3 pods".
-func podsOf(text string) string {
-	entry := ParseEntry(text)
+func podsOf(entry Entry) string {
 	if entry.Verb == RanAgain {
 		return "runs again"
 	}

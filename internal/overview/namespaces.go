@@ -17,7 +17,7 @@ func (c Change) namespaceLines() []string {
 	used := map[string]bool{}
 	for key := range c.After {
 		// A patch needs an existing object, so its namespace exists.
-		if c.CreatesNamespaces && ParseEntry(c.Entries[key]).Verb != Patched {
+		if c.CreatesNamespaces && c.Entries[key].Verb != Patched {
 			used[parseKey(key).namespace] = true
 		}
 	}

@@ -119,7 +119,7 @@ func TestImages(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := complete(t, update(web, test.before, test.after), test.privacy)
-			c.Entries = texts{web: "updated (2): .x; restarts 2 pods"}
+			c.Entries = EntriesSince(nil, texts{web: "updated (2): .x; restarts 2 pods"})
 			if got, want := unfolded(Of(c, nil)), "Images:\n  Deployment web: "+test.want+"\n"; !strings.Contains(got+"\n", want) {
 				t.Errorf("got %q, want %q", got, want)
 			}
@@ -235,9 +235,9 @@ func TestAllParts(t *testing.T) {
 			widgets: "{spec: {versions: [{name: v1, served: false}, {name: v2, served: true}]}}",
 		},
 		Unknown: map[string]bool{"Secret/shop/a": true},
-		Entries: texts{
+		Entries: EntriesSince(nil, texts{
 			web: "updated (2); restarts 1 pod", web + "2": "updated (2); restarts 1 pod", "StatefulSet.apps/shop/db": "updated (2); restarts its pods",
-		},
+		}),
 		Deleted: []string{"Secret/shop/old"}, Staying: []string{gadgets, gizmos, "Namespace/shop"},
 		Hooks: []Hook{{"pre-upgrade", "ServiceAccount/shop/migrate"}, {"pre-upgrade", "Job.batch/shop/migrate"}, {"post-upgrade", "Secret/shop/b"}},
 		Schemas: map[string]map[string]Schema{widgets: {

@@ -2,14 +2,12 @@ package engine_test
 
 import (
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
@@ -80,7 +78,8 @@ func (r *rig) changeServedApps(random *rand.Rand) {
 	planned := s.mustPlan()
 	warning := titled(planned.Checked.Warnings, podsDropped)
 	// The printed line only counts the last of so many workloads.
-	down := overview.Change{Before: s.prior.Objects, After: planned.Preview.Planned.Objects, Entries: changedEntries(s, planned)}.Downtime()
+	entries := overview.EntriesSince(s.prior.Changes, planned.Preview.Planned.Changes)
+	down := overview.Change{Before: s.prior.Objects, After: planned.Preview.Planned.Objects, Entries: entries}.Downtime()
 	printed, _ := planned.Preview.Overview()
 	r.compare(len(down.Sure)+len(down.Possible) > 0, strings.Contains(printed, "Downtime: "))
 	r.Logf("%s\n%+v", warning, down)
@@ -99,13 +98,6 @@ func (r *rig) changeServedApps(random *rand.Rand) {
 			r.Errorf("serves at the end: %t, but the plan said %q\nbefore: %+v\nafter:  %+v", serves, said, before[i], app)
 		}
 	}
-}
-
-// changedEntries returns the entries of "changes" that Terraform prints.
-func changedEntries(s *story, planned *plan.Plan) map[string]string {
-	entries := maps.Clone(planned.Preview.Planned.Changes)
-	maps.DeleteFunc(entries, func(key, entry string) bool { return s.prior.Changes[key] == entry })
-	return entries
 }
 
 func TestTheAdvisedOrderOfAServiceAvoidsItsGap(t *testing.T) {

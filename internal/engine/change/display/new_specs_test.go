@@ -60,7 +60,7 @@ func TestDetailsOfANewService(t *testing.T) {
 		},
 		"an adoption has the same text, because the first plan may not know of it": {
 			manifest: external,
-			edit:     func(c *overview.Change) { c.Entries = map[string]string{serviceKey: "adopted (2)"} },
+			edit:     func(c *overview.Change) { c.Entries = map[string]overview.Entry{serviceKey: {Verb: overview.Adopted}} },
 			want:     printed,
 		},
 		"generated values differ in the second plan": {

@@ -16,9 +16,9 @@ func Disruptions(c overview.Change) (lines []string) {
 
 	replacing := []overview.Verb{overview.Recreated, overview.UpdatedOrRecreated, overview.RanAgain}
 	for _, key := range slices.Sorted(maps.Keys(c.Entries)) {
-		entry := overview.ParseEntry(c.Entries[key])
+		entry := c.Entries[key]
 		if entry.Restart != overview.RestartNone || slices.Contains(replacing, entry.Verb) {
-			lines = append(lines, key+": "+c.Entries[key])
+			lines = append(lines, key+": "+entry.String())
 		}
 	}
 	return lines

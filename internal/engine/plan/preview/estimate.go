@@ -105,12 +105,12 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 	for key := range m.pointers {
 		// Schemas are compared from the manifest itself, which still has the placeholder.
 		delete(c.Schemas, key)
-		entry := overview.ParseEntry(c.Entries[key])
+		entry := c.Entries[key]
 		restartsAnyway := e.Former != nil && e.Former.Planned.Restarts[key] == overview.RestartSure
 		if entry.Restart == overview.RestartSure && !restartsAnyway {
 			// The unknown value may turn out to be the former one.
 			entry.Restart = overview.RestartPossible
-			c.Entries[key] = entry.String()
+			c.Entries[key] = entry
 		}
 	}
 

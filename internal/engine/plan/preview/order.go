@@ -89,7 +89,7 @@ func isChanged(c overview.Change, want *component.Want) bool {
 	}
 
 	// An update of nothing but version labels gets no new entry, and so has no verb here.
-	verb := overview.ParseEntry(c.Entries[want.Key]).Verb
+	verb := c.Entries[want.Key].Verb
 	changesContent := verb != "" && verb != overview.TakenOver && verb != overview.Imported
 	return c.Unknown[want.Key] || changesContent
 }

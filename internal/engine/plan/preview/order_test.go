@@ -39,8 +39,9 @@ func TestWhenTheOverviewShowsTheOrder(t *testing.T) {
 			Awaited: []*component.Want{{Key: "C/c", Policies: component.Policies{ApplyOrder: -3}}},
 		}}}
 		c := overview.Change{
-			After: map[string]string{"A/a": "{}", "B/b": "{}"}, Entries: map[string]string{"A/a": "created (2)", "B/b": "created (2)"},
-			Hooks: []overview.Hook{{Key: "B/b"}},
+			After:   map[string]string{"A/a": "{}", "B/b": "{}"},
+			Entries: map[string]overview.Entry{"A/a": {Verb: overview.Created}, "B/b": {Verb: overview.Created}},
+			Hooks:   []overview.Hook{{Key: "B/b"}},
 		}
 		if test.unchanged {
 			delete(c.Entries, "B/b")

@@ -17,7 +17,7 @@
 //
 // Begin with change.go, which is the input, and overview.go, which assembles the lines.
 //
-//   - How are "changes" and "details" spelled and read back? entry.go, details.go, repeats.go.
+//   - How are "changes" and "details" spelled and read back? entry.go, actions.go, details.go, repeats.go.
 //   - Which objects leave, and in which order do the others change? deletions.go, order.go.
 //   - Which data and which manual edits are lost? lost_data.go, removed_edits.go.
 //   - Which fields change? changed_objects.go, changed_fields.go, field_line.go, labels.go.

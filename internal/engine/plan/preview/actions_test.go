@@ -1,0 +1,54 @@
+package preview
+
+import (
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+func TestActionsAreOnlyThoseThatTheSecondPlanRepeats(t *testing.T) {
+	const key = "A/a"
+	generatedName := func(p *Preview) {
+		p.Planned.UnknownNames = true
+		p.Planned.UnknownContent[key] = true
+	}
+	variable := func(p *Preview) { p.Component.Unresolved = []string{"REGION"} }
+	repair := func(p *Preview) {
+		prior := record.Prior{State: record.State{Changes: map[string]string{key: "missing"}}}
+		p.Baseline = record.NewBaseline(record.Found{}, &prior)
+	}
+
+	for name, test := range map[string]struct {
+		steps []func(*Preview)
+		want  string
+		known bool
+	}{
+		"a create": {nil, "A/a: to add\n", true},
+		"a repair": {[]func(*Preview){repair}, "A/a: deleted outside Terraform; to add\n", true},
+		"the plan cannot tell whether it adopts": {
+			[]func(*Preview){func(p *Preview) { p.Planned = p.Planned.WithoutCluster() }}, "A/a: to add\n", true,
+		},
+		"a generated value": {
+			[]func(*Preview){func(p *Preview) { p.Planned.UnknownContent[key] = true }}, "A/a: to add\n", true,
+		},
+		"a generated name":                 {[]func(*Preview){generatedName}, "", true},
+		"the name of another is generated": {[]func(*Preview){func(p *Preview) { p.Planned.UnknownNames = true }}, "A/a: to add\n", true},
+		"an unknown entry": {
+			[]func(*Preview){func(p *Preview) { p.Planned.UnknownChange = map[string]bool{key: true} }}, "", true,
+		},
+		"an unknown variable in a create":  {[]func(*Preview){variable}, "A/a: to add\n", true},
+		"and beside a generated name":      {[]func(*Preview){variable, generatedName}, "", false},
+		"an unknown variable in an update": {[]func(*Preview){variable, repair}, "", false},
+		"an unknown setting":               {[]func(*Preview){func(p *Preview) { p.UnknownSettings = true }}, "", false},
+		"a suspended component":            {[]func(*Preview){func(p *Preview) { p.Component.Suspend = true }}, "", true},
+	} {
+		p := firstPlan(&component.Want{Key: key}, `{"x":1}`)
+		for _, step := range test.steps {
+			step(&p)
+		}
+		if got, known := p.Actions(false); got != test.want || known != test.known {
+			t.Errorf("%s: got %q, known %v", name, got, known)
+		}
+	}
+}

@@ -37,9 +37,9 @@ func TestWhatDetailsSayOfAnObjectWithoutItsEntry(t *testing.T) {
 		"but that does not tell of a deletion":  {key: job, hook: true, deleted: true, want: "to delete"},
 		"or that a workload is recreated":       {key: web, entry: "recreated (2)", hook: true, want: "to recreate"},
 	} {
-		c := Change{Entries: map[string]string{}, Before: map[string]string{}}
+		c := Change{Entries: map[string]Entry{}, Before: map[string]string{}}
 		if test.entry != "" {
-			c.Entries[test.key] = test.entry
+			c.Entries[test.key] = ParseEntry(test.entry)
 		}
 		if !test.isNew {
 			c.Before[test.key] = "{}"

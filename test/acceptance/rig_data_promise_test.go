@@ -61,7 +61,7 @@ func (p *dataPromise) watch(mentions string) func(approved func(string) testclus
 
 // observer checks the commands that run in a folder.
 func (p *dataPromise) observer(path string) tfcli.Observer {
-	return func(args []string) func(tfcli.Result) {
+	return func(_ *tfcli.Dir, args []string) func(tfcli.Result) {
 		dir := path
 		if below, ok := strings.CutPrefix(args[0], "-chdir="); ok {
 			dir, args = filepath.Join(path, below), args[1:]

@@ -24,26 +24,37 @@ type planPromise struct {
 
 // observer checks the commands that run in a folder.
 func (p *planPromise) observer(path string) tfcli.Observer {
-	return func(args []string) func(tfcli.Result) {
-		dir := path
+	return func(unobserved *tfcli.Dir, args []string) func(tfcli.Result) {
+		dir, reader := path, planReader{T: p.data.T, dir: unobserved}
 		if below, ok := strings.CutPrefix(args[0], "-chdir="); ok {
+			reader.globalFlags = args[:1]
 			dir, args = filepath.Join(path, below), args[1:]
 		}
 		if args[0] != "apply" && args[0] != "destroy" {
 			return func(tfcli.Result) {}
 		}
-		file, watches := contentOf(dir, args[len(args)-1]), p.watch()
+
+		output := judge.Output{WithoutFields: bytes.Contains(contentOf(dir, "provider.tf"), []byte(`plan_details = "overview"`))}
+		name := args[len(args)-1]
+		file := contentOf(dir, name)
+		if file != nil {
+			known, _ := p.data.saved.Load(sha256.Sum256(file))
+			plan, _ := known.(savedPlan)
+			output.Plan, output.Saved = plan.printed, reader.savedIfConcise(plan.printed, name)
+		} else if setsConcisePlans(dir) {
+			output.Saved = reader.planOf(args)
+		}
+
+		watches := p.watch()
 		return func(result tfcli.Result) {
 			if result.ExitCode != 0 {
 				return
 			}
-			output := judge.Output{Plan: result.Stdout}
 			if file != nil {
-				known, _ := p.data.saved.Load(sha256.Sum256(file))
-				plan, _ := known.(savedPlan)
-				output = judge.Output{Plan: plan.printed, Apply: result.Stdout}
+				output.Apply = result.Stdout
+			} else {
+				output.Plan = result.Stdout
 			}
-			output.WithoutFields = bytes.Contains(contentOf(dir, "provider.tf"), []byte(`plan_details = "overview"`))
 			allVerdicts.add(args[0], p.judge(args[0], output, watches))
 		}
 	}
@@ -68,7 +79,7 @@ func (p *planPromise) watch() (watches []*judge.Watch) {
 func (p *planPromise) judge(command string, output judge.Output, watches []*judge.Watch) judge.Verdict {
 	var clusters []judge.Cluster
 	for _, watch := range watches {
-		watch.End(p.data.T, output.Plan+output.Apply)
+		watch.End(p.data.T, output)
 		clusters = append(clusters, watch)
 	}
 	if len(clusters) == 0 {
@@ -84,8 +95,8 @@ func (p *planPromise) judge(command string, output judge.Output, watches []*judg
 
 // bothObservers lets two observers see the commands.
 func bothObservers(first, second tfcli.Observer) tfcli.Observer {
-	return func(args []string) func(tfcli.Result) {
-		one, other := first(args), second(args)
+	return func(unobserved *tfcli.Dir, args []string) func(tfcli.Result) {
+		one, other := first(unobserved, args), second(unobserved, args)
 		return func(result tfcli.Result) {
 			one(result)
 			other(result)

@@ -26,10 +26,11 @@ func (s *story) runInTwoJobs(args []string) tfcli.Result {
 		return planned
 	}
 	// The observers check the reader's plan. The writer's says more, and must come true as well.
+	saved := planReader{T: s.T, dir: s.dir}.savedIfConcise(planned.Stdout, "reader.tfplan")
 	watches := s.plans.watch()
 	applied := s.runOnce("apply", "-no-color", "-input=false", "reader.tfplan")
 	if applied.ExitCode == 0 {
-		s.plans.judge(args[0], judge.Output{Plan: planned.Stdout, Apply: applied.Stdout}, watches)
+		s.plans.judge(args[0], judge.Output{Plan: planned.Stdout, Apply: applied.Stdout, Saved: saved}, watches)
 	}
 	applied.Stdout = planned.Stdout + applied.Stdout
 	return applied

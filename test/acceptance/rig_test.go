@@ -166,6 +166,8 @@ type story struct {
 	setting     setting
 	// isWithinInterval is set by withinReapplyInterval.
 	isWithinInterval bool
+	// isConcise is set by concisePlans.
+	isConcise bool
 }
 
 // lastPlan is what Terraform planned last for the configuration in a folder. It is empty
@@ -360,6 +362,9 @@ provider "component" {
 	if s.setting.clusterID != "" {
 		s.option(fmt.Sprintf("cluster_id = %q", s.setting.clusterID))
 	}
+	if s.isConcise {
+		s.option(conciseOption)
+	}
 }
 
 // component configures the component NAMESPACE/web, the resource component.web, whose source is
@@ -476,8 +481,8 @@ func (s *story) apply(args ...string) string {
 // shownObjects are the attributes of a component that say what it has.
 type shownObjects struct{ Changes, Objects map[string]string }
 
-// changes returns what state shows of each component of the shared cluster. It reads the file that
-// Terraform keeps, because to ask the CLI takes longer than most applies.
+// changes returns what state has of each component of the shared cluster, with or without concise_plans. It reads
+// the file that Terraform keeps, because to ask the CLI takes longer than most applies.
 func (s *story) changes() map[string]shownObjects {
 	s.Helper()
 	all := map[string]shownObjects{}
@@ -505,12 +510,16 @@ func (s *story) changes() map[string]shownObjects {
 			var attributes struct {
 				Cluster string
 				shownObjects
+				ProviderData *struct{ Changes map[string]string } `json:"provider_data"`
 			}
 			if resource.Type != "component" {
 				continue
 			}
 			if err := json.Unmarshal(instance.Attributes, &attributes); err != nil {
 				s.Fatal(err)
+			}
+			if attributes.ProviderData != nil {
+				attributes.Changes = attributes.ProviderData.Changes
 			}
 			if attributes.Cluster == "" {
 				address := strings.TrimPrefix(resource.Module+".component."+resource.Name, ".")

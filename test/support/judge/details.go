@@ -14,6 +14,8 @@ type details struct {
 	hooks, staying []ID
 	// permissions are the roles and bindings with a summary, and unknown the objects that only the apply knows.
 	permissions, unknown []ID
+	// effects are what only a concise plan says.
+	effects []effect
 	// unreadable are the lines that have no known form.
 	unreadable []string
 }
@@ -95,6 +97,10 @@ func (d *details) readObject(p passage) {
 		return
 	}
 	id, _ := ParseID(found[1])
+	if effects := readEffects(id, found[2]); effects != nil && len(p.lines) == 0 {
+		d.effects = append(d.effects, effects...)
+		return
+	}
 	for _, part := range outline(append([]string{found[2]}, p.lines...)) {
 		d.readPart(id, part)
 	}

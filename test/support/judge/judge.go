@@ -12,9 +12,12 @@
 //   - Each certain downtime fits the live workload, and no restart of a known number of pods omits its downtime.
 //   - Even without its warnings, the plan names the removed fields, the restarts and the deleted data.
 //   - Each manual edit that the plan removes had the manager that it names, and is gone.
+//   - With concise_plans, the printed plan still names each object that is created, deleted, recreated or restarted.
 //
-// It knows only what Terraform has printed, the audit log, and what the API server says about live objects. It
-// shares no code with the provider. All words that it expects are in wording.go, and all exceptions in exceptions.go.
+// It knows only what Terraform has printed, the audit log, and what the API server says about live objects. With
+// concise_plans, it also reads the entries of "changes" from the saved plan.
+//
+// It shares no code with the provider. All words that it expects are in wording.go, and all exceptions in exceptions.go.
 package judge
 
 import (
@@ -25,6 +28,8 @@ import (
 // Output is what Terraform has printed. With -auto-approve, Plan has everything, and Apply is empty.
 type Output struct {
 	Plan, Apply string
+	// Saved is what "terraform show -json" prints of the plan. It is needed only if [IsConcise] holds.
+	Saved string
 	// WithoutFields means that the configuration has plan_details = "overview".
 	WithoutFields bool
 }
@@ -54,6 +59,10 @@ func (v *Verdict) Add(other Verdict) {
 // Judge compares the output of a successful apply or destroy with what has happened in its clusters.
 func Judge(output Output, clusters ...Cluster) Verdict {
 	p := readPlan(output)
+	if len(p.unsaved) > 0 {
+		return Verdict{Findings: []string{fmt.Sprintf("the entries of %s are hidden, and no saved plan has them", p.unsaved)}}
+	}
+
 	all := Verdict{Components: len(p.components)}
 	for _, cluster := range clusters {
 		t := &trial{plan: p, cluster: cluster}
@@ -78,6 +87,7 @@ func Judge(output Output, clusters ...Cluster) Verdict {
 			t.checkOverview(c)
 			t.checkRemovalsAreSaved(c)
 			t.checkDataIsSaved(c)
+			t.checkConcisePlan(c)
 			verdicts = append(verdicts, t.Verdict)
 		}
 		all.Add(slices.MinFunc(verdicts, func(a, b Verdict) int { return len(a.Findings) - len(b.Findings) }))

@@ -21,6 +21,8 @@ type story struct {
 	symbol string
 	// changes, details and overview are the lines of these attributes, and more are further attributes.
 	changes, details, overview, more string
+	// saved is the JSON of a concise plan.
+	saved string
 	// warnings are those of the saved plan, and applied is what its apply prints.
 	warnings, applied string
 	// before and after are the object without its name; empty if it does not exist.
@@ -65,7 +67,11 @@ func (s story) output(id ID) Output {
 		}
 	}
 	place := strings.NewReplacer("KEY", id.String(), "W: ", "\nWarning: component shop/web ")
-	return Output{Plan: place.Replace(text + "    }\n" + s.warnings), Apply: place.Replace(s.applied + "\nApply complete!")}
+	return Output{
+		Plan:  place.Replace(text + "    }\n" + s.warnings),
+		Apply: place.Replace(s.applied + "\nApply complete!"),
+		Saved: place.Replace(s.saved),
+	}
 }
 
 // oneObject is a cluster in which only one object exists, besides the record.

@@ -18,6 +18,8 @@ type plan struct {
 	withoutFields bool
 	// refreshed is false for a plan with -refresh=false, or without a state.
 	refreshed bool
+	// unsaved are the addresses of the concise components that [Output.Saved] lacks.
+	unsaved []string
 }
 
 // action is the symbol in front of a resource.
@@ -50,6 +52,14 @@ type component struct {
 	overview *overview
 	// ignored are the names of the fields that the plan prints in ignore_fields.
 	ignored []string
+
+	// concise means that the entries are from the saved plan. allEntries then includes those that stay the same.
+	concise    bool
+	allEntries []entry
+	// removedObjects are those with a minus in "object_list".
+	removedObjects []ID
+	// wasInstalledOnce means that the plan ends reconcile_policy = "Once", so that no former entry has the drift.
+	wasInstalledOnce bool
 }
 
 // entry is an element of the attribute "changes" that differs. A side is empty if there is no such element.
@@ -105,12 +115,19 @@ func readPlan(output Output) *plan {
 	if output.Apply != "" {
 		p.applied = readWarnings(decoration.ReplaceAllString(output.Apply, ""))
 	}
+	saved := readSaved(output.Saved)
 	for _, r := range readResources(text) {
 		switch {
 		case r.kind == "component_blueprint":
 			p.changesBlueprints = true
 		case r.kind == "component" && r.action != forget:
 			c := r.component()
+			if r.isConcise() {
+				found := c.readHiddenEntries(r, saved)
+				if !found {
+					p.unsaved = append(p.unsaved, r.address)
+				}
+			}
 			if c.unknown {
 				c.overview = p.overviewOfApply(c)
 			}
@@ -146,8 +163,9 @@ func (p *plan) overviewOfApply(c *component) *overview {
 type block struct {
 	address, kind string
 	action        action
-	deposed       bool
-	attributes    map[string]*attribute
+	// deposedKey is empty unless the block is about a deposed instance.
+	deposedKey string
+	attributes map[string]*attribute
 }
 
 // attribute is an attribute of a resource: its symbol, the rest of its first line, and its further lines.
@@ -166,7 +184,7 @@ func readResources(text string) (all []block) {
 	var last *attribute
 	for line := range strings.SplitSeq(text[start[1]:], "\n") {
 		if found := headingLine.FindStringSubmatch(line); found != nil {
-			r = block{address: found[1], deposed: found[2] == deposedObject}
+			r = block{address: found[1], deposedKey: found[2]}
 		} else if found := resourceLine.FindStringSubmatch(line); found != nil {
 			r.action, r.kind, r.attributes, last = action(strings.TrimSpace(found[1])), found[2], map[string]*attribute{}, nil
 		} else if r.attributes == nil {
@@ -192,7 +210,7 @@ func (r block) attribute(name string) attribute {
 
 func (r block) component() *component {
 	c := &component{
-		address: r.address, action: r.action, deposed: r.deposed, details: readDetails(r.attribute("details").newText()),
+		address: r.address, action: r.action, deposed: r.deposedKey != "", details: readDetails(r.attribute("details").newText()),
 		overview: readOverview(r.attribute("what_changes").newText()), unfinished: statusUnfinished.MatchString(r.attribute("status").head),
 	}
 	for _, id := range quotedTexts(r.attribute("id").head) {
@@ -201,6 +219,8 @@ func (r block) component() *component {
 	c.detailsUnknown = r.attribute("details").isUnknown()
 	c.overviewUnknown = r.attribute("what_changes").isUnknown()
 	c.entries, c.unknown = r.attribute("changes").entries()
+	c.removedObjects = r.attribute("object_list").removedObjects()
+	c.wasInstalledOnce = policyWasOnce.MatchString(r.attribute("reconcile_policy").head)
 	for _, found := range ignoredPointer.FindAllStringSubmatch(strings.Join(r.attribute("ignore_fields").lines, "\n"), -1) {
 		c.ignored = append(c.ignored, strings.NewReplacer("~1", "/", "~0", "~").Replace(found[1]))
 	}

@@ -94,8 +94,9 @@ func named(name string) metav1.ListOptions {
 var bookkeeper = regexp.MustCompile(`\) kubernetes/\S+/(deployment-controller|persistent-volume-binder|pvc?-protection-controller|generic-garbage-collector)$`)
 
 // End reads the audit log. Call it right after the apply, with all that Terraform has printed.
-func (w *Watch) End(tb testing.TB, printed string) {
+func (w *Watch) End(tb testing.TB, output Output) {
 	tb.Helper()
+	printed := output.mentions()
 	logged := w.audit.Writes(tb, func(write testcluster.Write) bool {
 		// Other tests use the cluster at the same time.
 		isOurs := strings.Contains(write.Resource+"/"+write.Namespace+"/"+write.Name, w.suffix) ||

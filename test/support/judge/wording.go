@@ -7,10 +7,11 @@ var (
 	// decoration matches colours, and the frame of a warning.
 	decoration     = regexp.MustCompile(`(?m)^(\x1b\[[0-9;]*m)*│(\x1b\[[0-9;]*m)* ?|\x1b\[[0-9;]*m`)
 	startOfPlan    = regexp.MustCompile(`(?m)^\w+ will perform the following actions:$`)
-	headingLine    = regexp.MustCompile(`^  # ([^(].*?) (\(deposed|will|must|is tainted|has)\b`)
+	headingLine    = regexp.MustCompile(`^  # ([^(].*?) (?:\(deposed object (\w+)|will|must|is tainted|has)\b`)
 	resourceLine   = regexp.MustCompile(`^(.{2,3}) resource "(\w+)" "[^"]*" \{$`)
 	attributeLine  = regexp.MustCompile(`^ {6}([-+~ ]) (\w+) += (.*)$`)
 	entryLine      = regexp.MustCompile(`^ {10}([-+~]) "([^"]+)" += (.*)$`)
+	removedElement = regexp.MustCompile(`^ {10}- "([^"]+)",$`)
 	quotedText     = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 	sourceLine     = regexp.MustCompile(`^  with (.*),$`)
 	endOfWarning   = regexp.MustCompile(`^(Error: |─|╵|Apply complete|Destroy complete|\S+: (Creating|Modifying|Destroying|Importing)\.\.\.)`)
@@ -23,7 +24,6 @@ var (
 const (
 	unknownValue   = "(known after apply)"
 	maskedWord     = "(sensitive)"
-	deposedObject  = "(deposed"
 	endOfResources = "\nPlan: "
 	warningPrefix  = "Warning: "
 )
@@ -44,6 +44,8 @@ var (
 	entryOfOthers = regexp.MustCompile(`^(waited for|kept absent|created if absent|patched)\b`)
 	// entryIdle is for a hook that the apply does not write, although "details" shows its next manifest.
 	entryIdle = regexp.MustCompile(`^(not run|taken over)\b`)
+	// policyWasOnce is the attribute "reconcile_policy" of a component whose refresh has left the entries alone.
+	policyWasOnce = regexp.MustCompile(`(?i)^"once" -> `)
 	// statusUnfinished is the attribute "status" after an apply that has not reached its end.
 	statusUnfinished = regexp.MustCompile(`^"(Error|Interrupted|Processing|Pending)"`)
 )
@@ -87,6 +89,48 @@ const (
 	// ellipsis begins the rest of a long line, and stands for what an excerpt leaves out.
 	ellipsis = "…"
 )
+
+// What "details" says about a whole object with concise_plans, and the parts of an entry that it stands for.
+var (
+	effectPhrase = regexp.MustCompile(`^(to [a-z ]+|\w+ outside Terraform|(restarts|may restart) \w+ pods?)$`)
+	// neededPhrase is for an object that is created, recreated or restarted.
+	neededPhrase = regexp.MustCompile(`^to (add|create if absent|recreate|update or recreate|run again)$|^(restarts|may restart) `)
+	// hookPhrase is what the line of a hook also says.
+	hookPhrase     = regexp.MustCompile(`^to (add|recreate|run again)$`)
+	entryRunsAgain = regexp.MustCompile(`^ran again\b`)
+	entryVerb      = regexp.MustCompile(`^[a-z ]*[a-z]`)
+	restartOfEntry = regexp.MustCompile(`; ((?:restarts|may restart) \w+ pods?)$`)
+)
+
+const (
+	addPhrase    = "to add"
+	deletePhrase = "to delete"
+	keptAbsent   = "kept absent"
+)
+
+// phrasesOfRefresh has the phrase for the verb of an entry before the plan.
+var phrasesOfRefresh = map[string]string{"drifted": "changed outside Terraform", "missing": "deleted outside Terraform"}
+
+// phrasesOfApply has the phrase for the verb of a planned entry.
+var phrasesOfApply = map[string]string{
+	"created":                              addPhrase,
+	"adopted":                              addPhrase,
+	"created if absent":                    "to create if absent",
+	"updated":                              "to update",
+	"recreated":                            "to recreate",
+	"updated or recreated":                 "to update or recreate",
+	"ran again":                            "to run again",
+	"applied again":                        "to apply again",
+	"patched":                              "to patch",
+	"taken over":                           "to take over",
+	"kept for running pods":                "to keep for now",
+	"kept for running pods and taken over": "to keep for now",
+	"used again":                           "to use again",
+	"not run":                              "to skip",
+	"waited for":                           "to wait for",
+	"imported":                             "to import",
+	keptAbsent:                             "to keep absent",
+}
 
 // Lines of an overview.
 var (

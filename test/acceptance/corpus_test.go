@@ -129,6 +129,7 @@ func drawRelease(name string, seed uint64) (random *rand.Rand, past releasePast,
 // live uses the first setup with which Helm itself gets through the life.
 func (l *life) live(setups []corpusSetup) {
 	l.Logf("seed %d: %s, moved: %v, %s", l.seed, l.past, l.moved, l.lifeExtras)
+	l.concisePlans(l.concise)
 	l.audit = testcluster.OpenAudit(l.T, l.kubeconfig)
 	l.makeNamespace()
 	l.eventually("pods can be created", func() bool { return l.exists("ServiceAccount/NAMESPACE/default") })

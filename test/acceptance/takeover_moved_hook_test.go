@@ -33,6 +33,7 @@ spec:
 // The Helm provider still manages the fields of the Job when the component runs the hook for the first time.
 func TestAccChangedHookRunsAfterAMove(t *testing.T) {
 	s := newStory(t, "movedhook")
+	s.concisePlans(true)
 	s.files(migratingChart)
 	s.helmRelease()
 	s.terraform(0, approved...)
@@ -40,7 +41,7 @@ func TestAccChangedHookRunsAfterAMove(t *testing.T) {
 
 	s.chart()
 	s.file("moved.tf", movedRelease)
-	s.apply()
+	s.expectSays(s.apply(), "Deployment.apps/NAMESPACE/web: to take over", "Secret/NAMESPACE/login: to take over")
 	s.expectChanged("the move", values)
 
 	s.chart(`values = { tag = 2 }`)

@@ -1,0 +1,215 @@
+package acceptance
+
+import (
+	"encoding/json"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
+
+// writeScalableChart writes a chart with a hook. Its values are the tag of the image, and the replicas.
+func (s *story) writeScalableChart() {
+	s.files(minimalChart)
+	workload := strings.NewReplacer("web:1", "web:{{ .Values.tag }}", "spec: {selector", "spec: {replicas: {{ .Values.replicas }}, selector")
+	s.file("chart/templates/all.yaml", strings.Join([]string{
+		workload.Replace(workloadWith("web", "")),
+		settingsWith("a: a"),
+		drawnJob("migrate", `helm.sh/hook: "pre-install,pre-upgrade"`),
+	}, "---"))
+}
+
+var printedDetails = regexp.MustCompile(`(?s)\+ details += <<-EOT\n(.*?)\n +EOT\n`)
+
+// expectDetails fails unless "details" has exactly these lines, apart from their indentation.
+func (s *story) expectDetails(plan string, want ...string) {
+	s.Helper()
+	found := printedDetails.FindStringSubmatch(plan)
+	if found == nil {
+		s.Fatalf("the plan has no details:\n%s", plan)
+	}
+	var got []string
+	for line := range strings.Lines(found[1]) {
+		got = append(got, strings.ReplaceAll(strings.TrimSpace(line), s.namespace, "NAMESPACE"))
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		s.Errorf("details (-want +got):\n%s", diff)
+	}
+}
+
+func TestAccConcisePlanTellsOnlyOfThisChange(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
+	s := newStory(t, "concise")
+	s.concisePlans(true)
+	s.writeScalableChart()
+	s.chart("values = { tag = 1, replicas = 2 }")
+	s.expectOmits(s.applyApproved(), "object_list", " changes =", " summary =")
+
+	s.chart("values = { tag = 2, replicas = 2 }")
+	s.expectDetails(s.applyApproved(),
+		"Deployment.apps/NAMESPACE/web: restarts 2 pods",
+		`Deployment.apps/NAMESPACE/web: .spec.template.spec.containers[web].image: "registry.example/web:1" -> "registry.example/web:2"`,
+		"pre-upgrade hook: Job.batch/NAMESPACE/migrate")
+
+	ofEarlierApplies := []string{"image", "restarts", "created (", "updated (", " summary ="}
+	s.chart("values = { tag = 2, replicas = 3 }")
+	said := s.plan()
+	s.expectDetails(said, "Deployment.apps/NAMESPACE/web: .spec.replicas: 2 -> 3", "pre-upgrade hook: Job.batch/NAMESPACE/migrate")
+	s.expectOmits(said, append(ofEarlierApplies, "object_list")...)
+
+	const ending = `object_list = [ - "ConfigMap/NAMESPACE/settings", - "Deployment.apps/NAMESPACE/web", - "Job.batch/NAMESPACE/migrate", ]`
+	s.expectSays(s.plan("-replace=component.web"), ending, "ConfigMap/NAMESPACE/settings: to add")
+
+	importer := s.another()
+	importer.writeScalableChart()
+	importer.chart("values = { tag = 2, replicas = 2 }")
+	importer.file("import.tf", "import {\n  to = component.web\n  id = \"NAMESPACE/web\"\n}\n")
+	said = importer.plan()
+	s.expectSays(said, strings.ReplaceAll(ending, "- ", ""))
+	s.expectOmits(said, ofEarlierApplies...)
+
+	said = s.destroy()
+	s.expectSays(said, ending)
+	s.expectOmits(said, ofEarlierApplies...)
+}
+
+func TestAccSwitchingConcisePlansChangesNothing(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
+	s := newStory(t, "switch")
+	s.writeScalableChart()
+	for _, tag := range []string{"1", "2"} {
+		s.chart("values = { tag = " + tag + ", replicas = 2 }")
+		s.terraform(0, approved...)
+	}
+	last := lastApply{
+		Changes: map[string]string{
+			s.place("ConfigMap/NAMESPACE/settings"):  "created (1)",
+			s.place("Deployment.apps/NAMESPACE/web"): "updated (2): .spec.template.spec.containers[web].image; restarts 2 pods",
+			s.place("Job.batch/NAMESPACE/migrate"):   "ran again (2)",
+		},
+		Summary: "1 to update, 1 to run again",
+	}
+	s.expectStored("web", storedForm{Plain: last})
+	versions := s.versions()
+
+	s.concisePlans(true)
+	s.expectEmptyPlan("-refresh=false")
+	s.expectSays(s.terraform(0, "plan", "-no-color", "-refresh-only"), "No changes.")
+	s.expectSays(s.terraform(0, approved...), "No changes.")
+	s.expectStored("web", storedForm{ProviderData: &last})
+
+	s.concisePlans(false)
+	s.expectEmptyPlan("-refresh=false")
+	s.expectSays(s.terraform(0, "plan", "-no-color", "-refresh-only"), "No changes.")
+	s.file("outputs.tf", `output "last" { value = { changes = component.web.changes, summary = component.web.summary } }`)
+	s.expectSays(s.terraform(0, approved...), "0 added, 0 changed, 0 destroyed")
+	s.expectStored("web", storedForm{Plain: last})
+	s.expectVersions("a switch", versions)
+
+	var output lastApply
+	s.succeeds(json.Unmarshal([]byte(s.terraform(0, "output", "-json", "last")), &output))
+	if diff := cmp.Diff(last, output); diff != "" {
+		t.Errorf("the output (-want +got):\n%s", diff)
+	}
+}
+
+func TestAccConcisePlansMustBeKnown(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
+	s := newStory(t, "unknownform")
+	s.files(oneMap)
+	s.component()
+	s.file("late.tf", `resource "terraform_data" "late" { input = true }`)
+	s.option("concise_plans = terraform_data.late.output")
+	s.terraform(0, "validate", "-no-color")
+	s.expectSays(problems(s.refused()), "concise_plans")
+}
+
+// The printed plan is the same for a new object and an adopted one, so only provider_data can stop the apply.
+func TestAccConcisePlanAdoptsOnlyWhatItShows(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
+	s := newStory(t, "appears")
+	s.concisePlans(true)
+	s.makeNamespace()
+	s.files(oneMap)
+	s.component()
+	s.expectOmits(s.plan("-out=saved.tfplan"), "adopt")
+	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {owner: somebody}}")[0])
+	s.expectSays(s.applySaved(failure), "inconsistent final plan", ".provider_data")
+	s.expectOwner("somebody")
+
+	s.expectSays(s.applyApproved(), oneMapID+": to add", "Adopted: ConfigMap config")
+	s.expectOwner("first")
+}
+
+// With render_at_apply, the entries are unknown. So the lines of "details" about data must stop the apply.
+func TestAccConcisePlanKeepsDataThatALookupDrops(t *testing.T) {
+	const claim = "PersistentVolumeClaim/NAMESPACE/data"
+	s := newStory(t, "concisedata")
+	s.concisePlans(true)
+	s.files(minimalChart)
+	s.file("chart/templates/all.yaml", `{{ if not (lookup "v1" "ConfigMap" .Release.Namespace "external") }}`+claimManifest("data")+
+		"{{ end }}\n---"+drawnSettings("version", "{{ .Values.tag }}"))
+	s.chart("render_at_apply = true", "values = { tag = 1 }")
+	s.terraform(0, approved...)
+
+	s.chart("render_at_apply = true", "values = { tag = 2 }")
+	s.expectOmits(s.plan("-out=saved.tfplan"), claim)
+	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: external}}")[0])
+	s.expectSays(s.applySaved(failure), "inconsistent final plan", claim)
+	s.expectExists(claim)
+
+	s.expectDetails(s.applyApproved(), claim+": may be deleted with its data")
+	s.expectGone(claim)
+}
+
+// No refresh has put the drift into the state while the component had the policy.
+func TestAccConcisePlanShowsDriftAfterOnce(t *testing.T) {
+	s := newStory(t, "conciseonce")
+	s.concisePlans(true)
+	s.files(onceChart)
+	s.chart(installedOnce, `values = { tag = "1" }`)
+	s.terraform(0, approved...)
+	s.set(onceTool, "7", "data", "tag")
+	s.delete(onceExtra)
+	s.expectSilence()
+
+	s.chart(`values = { tag = "1" }`)
+	s.expectDetails(s.applyApproved(),
+		onceExtra+": deleted outside Terraform; to add",
+		onceTool+": changed outside Terraform",
+		onceTool+`: .data.tag: "7" -> "1"`)
+	s.expectToolAt("1")
+}
+
+// The report learns from "details" which fields repeat a Secret. Each object has further lines there with the option.
+func TestAccConciseReportHidesOwnSecrets(t *testing.T) {
+	s := newStory(t, "concisereport")
+	s.files(repeatedPasswords)
+	s.component()
+	created := s.reportOfBothForms("markdown")
+	s.expectSays(created, `.data.user: "orders"`, ".data.url: ")
+	s.terraform(0, approved...)
+
+	s.set("ConfigMap/NAMESPACE/settings", "edited", "data", "user")
+	s.replace("manifests/app.yaml", "hunter2-one", "hunter2-two")
+	updated := s.reportOfBothForms("markdown")
+	s.expectSays(updated, `"edited"`, ".data.url")
+	s.expectOmits(created+updated, "hunter2")
+}
+
+// reportOfBothForms returns the report about the next plan. It fails if concise_plans changes that report.
+func (s *story) reportOfBothForms(format string) string {
+	s.Helper()
+	s.concisePlans(true)
+	concise := s.reportOfPlan(format)
+	s.expectSays(string(contentOf(s.path, "plan.json")), `"provider_data":{"changes":`)
+
+	s.concisePlans(false)
+	if diff := cmp.Diff(strings.Split(s.reportOfPlan(format), "\n"), strings.Split(concise, "\n")); diff != "" {
+		s.Errorf("the report (-default +concise):\n%s", diff)
+	}
+	return concise
+}

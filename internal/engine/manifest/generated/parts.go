@@ -75,6 +75,11 @@ func Times(values component.Generated) component.Generated {
 	return times
 }
 
+// WithoutTimes returns the values that may be secret.
+func WithoutTimes(values component.Generated) component.Generated {
+	return Without(values, Times(values))
+}
+
 // Texts returns the texts of all values that are secret.
 func Texts(values component.Generated) []string {
 	var all []string

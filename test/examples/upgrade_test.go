@@ -30,7 +30,7 @@ var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, lastReleasedFormat}
 const lastReleasedFormat = 14
 
 // laterReleases are further commits with that format.
-var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351"}
+var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351", "dcd45890"}
 
 // recreatingRelease recreates a ServiceAccount that is a hook.
 const recreatingRelease = "cd6a7dd"

@@ -56,8 +56,11 @@ func (r *comparison) describeObject(id string) Object {
 		// Only the apply can tell whether the new object exists already, as in a cluster that the run creates.
 		o.Action = "create or adopt"
 	case slices.Contains(r.change.Staying, id):
-		// The object is orphaned. It also counts as removed, so this must precede the next case.
+		// The object is orphaned. It also counts as removed, so this must precede that case.
 		o.Action = actionLeave
+		return o
+	case slices.Contains(r.change.Gone, id):
+		// Only the state loses the object, although it counts as removed.
 		return o
 	case isRemoved(entryAfter, stays):
 		o.Action = removalAction(entryBefore, entryAfter, existed)

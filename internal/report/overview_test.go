@@ -84,6 +84,14 @@ Version labels of 3 objects: chart "1" -> "2"`
 	}
 }
 
+func TestAnObjectThatIsAlreadyGoneIsNoDeletion(t *testing.T) {
+	c := upgrade(t, "A/gone: leaves the component, and is already gone\n", "hunter2").Components[0]
+	text := strings.Join(append(c.Overview, described(c)), "\n")
+	if strings.Contains(text, "gone") || !strings.Contains(text, "Deleted: A stays") {
+		t.Errorf("expected only the deletion of A/stays:\n%s", text)
+	}
+}
+
 // The provider cannot know these marks, so "details" has the values.
 func TestTheOverviewHidesMarkedValues(t *testing.T) {
 	for secret, part := range map[string]string{"example/web:2": "example/web", "pods2": "pods2", ".spec.size": "spec.size"} {

@@ -39,7 +39,7 @@ func (p *plan) namesDeletion(c *component, id ID, object States, recreated bool)
 	switch {
 	case pruned, warned.titled(titleDeletes).list(id):
 		return true
-	case p.staying(c, id):
+	case p.staying(c, id), slices.ContainsFunc(c.details.gone, id.is):
 		return false
 	case c.isDeleted() && (c.lists(id) || c.isOwner(mark(object.Before, ownerMark))):
 		// The plan of a replacement hides the entries that stay the same.

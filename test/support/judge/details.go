@@ -12,6 +12,8 @@ type details struct {
 	fields         []field
 	labels         []label
 	hooks, staying []ID
+	// gone are the objects that leave the component, and are said to exist no longer.
+	gone []ID
 	// permissions are the roles and bindings with a summary, and unknown the objects that only the apply knows.
 	permissions, unknown []ID
 	// effects are what only a concise plan says.
@@ -111,6 +113,8 @@ func (d *details) readPart(id ID, p passage) {
 	switch f, isField := readField(p); {
 	case p.title == stayingRemark:
 		d.staying = append(d.staying, id)
+	case p.title == goneRemark:
+		d.gone = append(d.gone, id)
 	case p.title == unknownValue:
 		d.unknown = append(d.unknown, id)
 	case permissionsLine.MatchString(p.title):

@@ -81,6 +81,7 @@ var (
 
 const (
 	stayingRemark = "leaves the component, but stays in the cluster"
+	goneRemark    = "leaves the component, and is already gone"
 	absentBefore  = "(none)"
 	absentAfter   = "(removed)"
 	removedVerb   = "removed"

@@ -9,7 +9,7 @@ import (
 )
 
 // BriefDetails is [Details] without the changed fields, for a plan of many components. It keeps the lines that
-// the program component-report finds nowhere else in a saved plan. These say which removed objects stay in the cluster,
+// the program component-report finds nowhere else in a saved plan. These say which removed objects are not deleted,
 // how CRD schemas and long texts change, which manual edits are removed, and which hooks run.
 func BriefDetails(c overview.Change) string {
 	var lines []string
@@ -37,6 +37,7 @@ func BriefDetails(c overview.Change) string {
 		}
 	}
 
+	lines = append(lines, c.GoneLines()...)
 	for _, hook := range c.Hooks {
 		lines = append(lines, hook.String())
 	}

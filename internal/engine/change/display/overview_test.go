@@ -78,11 +78,12 @@ func TestTheReportReadsWhatDetailsWrite(t *testing.T) {
 	} {
 		c := changeOf(t, widgetsKey, fmt.Sprintf(manifest, "a"), fmt.Sprintf(manifest, "b"))
 		c.Deleted, c.Staying = []string{"A/gone"}, []string{"A/" + strings.Repeat("x", 300)}
+		c.Gone = []string{"A/finished"}
 		c.Hooks, c.Schemas = []overview.Hook{{Event: "pre-upgrade", Key: "Job.batch/shop/a"}},
 			map[string]map[string]overview.Schema{widgetsKey: schemas}
 		// A value looks like these lines.
 		c.Before["B/b"], c.After["B/b"] = `{}`, `{"x":"\nA/gone: leaves the component, but stays in the cluster\npost-upgrade hook: A/a\n"}`
-		read := overview.Change{Deleted: slices.Concat(c.Deleted, c.Staying)}
+		read := overview.Change{Deleted: slices.Concat(c.Deleted, c.Staying, c.Gone)}
 		read.ReadDetails(Details(c, false))
 		if diff := cmp.Diff(c, read, cmpopts.IgnoreFields(c, "Namespace", "Before", "After", "Privacy"), cmpopts.EquateEmpty()); diff != "" {
 			t.Error(diff)

@@ -59,10 +59,7 @@ func ofKind(obj *unstructured.Unstructured, hints Hints) Result {
 	case object.APIServiceKind:
 		return ofCondition(obj, "Available")
 	case object.CRDKind:
-		if accepted := ofCondition(obj, "NamesAccepted"); accepted.State != Ready {
-			return accepted
-		}
-		return ofCondition(obj, "Established")
+		return ofCRD(obj)
 	case object.PodKind:
 		if hints.RunsOnce { // It is the Pod of a Helm hook.
 			return ofOneRun(obj)
@@ -74,6 +71,21 @@ func ofKind(obj *unstructured.Unstructured, hints Hints) Result {
 		}
 	}
 	return ofKstatus(obj)
+}
+
+// ofCRD returns the readiness of a CustomResourceDefinition.
+func ofCRD(obj *unstructured.Unstructured) Result {
+	accepted := ofCondition(obj, "NamesAccepted")
+	established := ofCondition(obj, "Established")
+
+	// If a chart changes the singular name to the plural one, Kubernetes reports a conflict of the CRD with itself.
+	// It still serves the kind, and keeps that condition even after the name has changed back.
+	names, _ := Condition(obj, "NamesAccepted")
+	lacksOnlySingular := names.Reason == "SingularConflict" && established.State == Ready
+	if accepted.State != Ready && !lacksOnlySingular {
+		return accepted
+	}
+	return established
 }
 
 // Result is the readiness of an object. Message says what is missing.

@@ -79,6 +79,16 @@ func TestReadinessByKind(t *testing.T) {
 				`status: {conditions: [{type: NamesAccepted, status: "False", reason: PluralConflict}, {type: Established, status: "True"}]}}`,
 			Result{InProgress, "NamesAccepted is False: PluralConflict"},
 		},
+		"a new CRD whose singular name is taken is waited for": {
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
+				`status: {conditions: [{type: NamesAccepted, status: "False", reason: SingularConflict}, {type: Established, status: "False"}]}}`,
+			Result{InProgress, "NamesAccepted is False: SingularConflict"},
+		},
+		"an established CRD is ready without its new singular name": {
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
+				`status: {conditions: [{type: NamesAccepted, status: "False", reason: SingularConflict}, {type: Established, status: "True"}]}}`,
+			Result{Ready, "Established"},
+		},
 		"an established CRD is ready": {
 			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
 				`status: {conditions: [{type: NamesAccepted, status: "True"}, {type: Established, status: "True"}]}}`,

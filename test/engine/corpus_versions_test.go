@@ -20,7 +20,8 @@ import (
 const cheapPair = "aws-load-balancer-controller"
 
 // TestChartVersionsUpAndDown upgrades public charts and takes them back, in a cluster of their own. Each
-// next plan is empty, and the custom resources of a user keep their values.
+// next plan is empty, and the custom resources of a user keep their values. The long run upgrades once more,
+// and takes the same steps with Helm in another cluster.
 func TestChartVersionsUpAndDown(t *testing.T) {
 	archives, err := filepath.Glob(filepath.Join(testcorpus.Versions(t), "*", "old.tgz"))
 	if err != nil || len(archives) == 0 {
@@ -28,11 +29,15 @@ func TestChartVersionsUpAndDown(t *testing.T) {
 	}
 	t.Parallel()
 	kubeconfig, ran := testcluster.Start(t), 0
+	clusterOfHelm := ""
+	if testneed.IsLong() {
+		clusterOfHelm = testcluster.Start(t)
+	}
 	for _, archive := range archives {
 		folder := filepath.Dir(archive)
 		if name := filepath.Base(folder); name == cheapPair || testneed.IsLong() {
 			ran++
-			t.Run(name, func(t *testing.T) { newRigIn(t, kubeconfig, engine.Options{}).upAndDown(folder) })
+			t.Run(name, func(t *testing.T) { newRigIn(t, kubeconfig, engine.Options{}).upAndDown(folder, clusterOfHelm) })
 		}
 	}
 	if ran == 0 {
@@ -40,7 +45,8 @@ func TestChartVersionsUpAndDown(t *testing.T) {
 	}
 }
 
-func (r *rig) upAndDown(folder string) {
+// upAndDown takes the steps for the charts in a folder. clusterOfHelm is a kubeconfig, or empty to leave Helm out.
+func (r *rig) upAndDown(folder, clusterOfHelm string) {
 	read := func(name string) []byte {
 		content, err := os.ReadFile(filepath.Join(folder, name))
 		if err != nil {
@@ -54,6 +60,10 @@ func (r *rig) upAndDown(folder string) {
 	}
 	// No controller runs that would give these objects a status.
 	s.component.ReadyWhen = component.Conditions{"Gateway.*/*/*": "true", "Gateway.*/*": "true", "GatewayClass.*/*": "true"}
+	var twin *helmTwin
+	if clusterOfHelm != "" {
+		twin = newHelmTwin(s, clusterOfHelm, folder)
+	}
 	install := func(archive string) {
 		s.component.Source = source.HelmChart{Path: filepath.Join(folder, archive)}
 		if reason := s.loosen(r); reason != "" {
@@ -61,6 +71,9 @@ func (r *rig) upAndDown(folder string) {
 		}
 		s.wantOmits(s.planWarnings(), "would be lost", "not all checked", podsDropped, balancerLost)
 		s.mustApply()
+		if twin != nil {
+			twin.follow(archive)
+		}
 	}
 	install("old.tgz")
 	specs := map[string]any{}
@@ -73,5 +86,8 @@ func (r *rig) upAndDown(folder string) {
 	install("old.tgz")
 	for id, spec := range specs {
 		r.compare(spec, r.mustLive(id).Object["spec"])
+	}
+	if twin != nil {
+		install("new.tgz")
 	}
 }

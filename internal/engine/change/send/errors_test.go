@@ -5,9 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -57,16 +62,104 @@ func TestAdviceAfterARejection(t *testing.T) {
 			if c.adopts {
 				change = decide.Assuming(decide.Adopt, *change)
 			}
-			err := Rejection(session.New(session.Options{}), change, invalid(c.refusal))
-			got, ok := errors.AsType[*fault.ObjectError](err)
-			if !ok {
-				t.Fatalf("the error is %v", err)
+			advice := adviceIn(t, Rejection(session.New(session.Options{}), change, invalid(c.refusal)))
+			if !strings.Contains(advice, c.says) || c.says == "" && advice != "" {
+				t.Errorf("the advice is %q, want %q", advice, c.says)
 			}
-			if !strings.Contains(got.Advice, c.says) || c.says == "" && got.Advice != "" {
-				t.Errorf("the advice is %q, want %q", got.Advice, c.says)
+			if c.omits != "" && strings.Contains(advice, c.omits) {
+				t.Errorf("the advice mentions %s: %s", c.omits, advice)
 			}
-			if c.omits != "" && strings.Contains(got.Advice, c.omits) {
-				t.Errorf("the advice mentions %s: %s", c.omits, got.Advice)
+		})
+	}
+}
+
+// adviceIn returns the advice of a rejection.
+func adviceIn(t *testing.T, err error) string {
+	t.Helper()
+	rejected, ok := errors.AsType[*fault.ObjectError](err)
+	if !ok {
+		t.Fatalf("the error is %v", err)
+	}
+	return rejected.Advice
+}
+
+func TestWhenOtherManagersMayBeTheCause(t *testing.T) {
+	const duplicate = `spec.ports[1].name: Duplicate value: "http"`
+	s := session.New(session.Options{ReclaimedFieldManagers: []string{"kubectl"}})
+	console := managing("rancher", "port")
+	scaler := managing("scaler", "replicas")
+	scaler.Subresource = "scale"
+	labeller := cluster.WithFields(metav1.ManagedFieldsEntry{Manager: "labeller"},
+		fieldpath.NewSet(fields.PathOf("/metadata/labels/a"), fields.PathOf("/status/phase")))
+	managedBy := func(entries ...metav1.ManagedFieldsEntry) func(*decide.Change) {
+		return func(c *decide.Change) { c.Live.SetManagedFields(entries) }
+	}
+	policy := func(update component.UpdatePolicy) func(*decide.Change) {
+		return func(c *decide.Change) { c.Policies.Update = update }
+	}
+	asItIs := func(*decide.Change) {}
+
+	// Unless a row changes that, the console has a field. named is empty if there is no guess.
+	for name, c := range map[string]struct {
+		change  func(*decide.Change)
+		refusal error
+		named   string
+	}{
+		"a console":                 {asItIs, invalid(duplicate), "rancher"},
+		"each manager once":         {managedBy(console, managing("operator", "a"), console), invalid(duplicate), "operator, rancher"},
+		"recreate-if-immutable":     {policy(component.UpdateRecreateIfImmutable), invalid(duplicate), "rancher"},
+		"only the provider":         {managedBy(managing(session.DefaultFieldManager, "a")), invalid(duplicate), ""},
+		"kubectl is taken over":     {managedBy(managing("kubectl-edit", "a")), invalid(duplicate), ""},
+		"a subresource":             {managedBy(scaler), invalid(duplicate), ""},
+		"metadata and status":       {managedBy(labeller), invalid(duplicate), ""},
+		"a PUT keeps nothing":       {policy(component.UpdateReplace), invalid(duplicate), ""},
+		"nor does a recreation":     {func(c *decide.Change) { c.RecreateImmutable() }, invalid(duplicate), ""},
+		"a new object":              {func(c *decide.Change) { c.CreateAbsent() }, invalid(duplicate), ""},
+		"the object is not invalid": {asItIs, errors.New("denied"), ""},
+		"an immutable field":        {asItIs, invalid("spec.selector: field is immutable"), ""},
+		"an unknown field":          {asItIs, invalid(".spec.a: field not declared in schema"), ""},
+		"duplicate keys":            {asItIs, invalid(".spec.ports: duplicate entries for key [port=80]"), ""},
+		"an adoption that only sets labels": {func(c *decide.Change) {
+			c.Policies.Reconcile = component.ReconcileOnce
+			*c = *decide.Assuming(decide.Adopt, *c)
+		}, invalid(duplicate), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			change := updateOf(t, aDeployment, "", "")
+			managedBy(console)(change)
+			c.change(change)
+
+			advice := adviceIn(t, Rejection(s, change, c.refusal))
+			_, rest, _ := strings.Cut(advice, "keeps the fields that were set by ")
+			if named, _, _ := strings.Cut(rest, ", which may be the cause"); named != c.named {
+				t.Errorf("the advice names %q, want %q: %s", named, c.named, advice)
+			}
+		})
+	}
+}
+
+func TestAdviceAfterTheRejectionOfATakeover(t *testing.T) {
+	s := session.New(session.Options{ReclaimedFieldManagers: []string{"kubectl"}})
+	for name, c := range map[string]struct {
+		kind, live string
+		action     decide.Action
+		says       string
+	}{
+		"an update":           {aDeployment, "", decide.Update, "was set by kubectl-edit. Copy the field into the manifest"},
+		"an adoption":         {aDeployment, "", decide.Adopt, "an adoption never recreates"},
+		"an object with data": {aPVC, "volumeName: a", decide.Update, "would delete its data"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			change := decide.Assuming(c.action, *updateOf(t, c.kind, c.live, ""))
+			change.Origin.Folder = object.ChartTemplates
+			change.Live.SetManagedFields([]metav1.ManagedFieldsEntry{managing("kubectl-edit", "a"), managing("operator", "b")})
+
+			err := TakeoverRejection(s, change, invalid("spec.a: field is immutable"))
+			if advice := adviceIn(t, err); !strings.Contains(advice, c.says) {
+				t.Errorf("the advice is %q, want %q", advice, c.says)
+			}
+			if strings.Contains(err.Error(), "recreate-if-immutable") {
+				t.Errorf("the error advises a policy that does not help: %v", err)
 			}
 		})
 	}

@@ -25,8 +25,8 @@ const fieldPathsText = " The keys are [patterns](../guides/shared-objects.md#lea
 func fieldAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		"ignore_fields": fieldPathsAttribute("Fields that controllers or other tools change, such as `/spec/replicas` with an "+
-			"autoscaler outside the component. The provider sets them when it creates an object. After that, it neither compares nor "+
-			"changes them."+
+			"autoscaler outside the component. The provider sets them when it creates an object or their list item. After that, "+
+			"it neither compares nor changes them."+
 			fieldPathsText, fieldPathsValidator(checkIgnoredField)),
 		"sensitive_fields": fieldPathsAttribute("Fields to mask in `objects` and in all messages, like the data of a Secret. The plan shows "+
 			"`(sensitive, v2)`, and the number grows when the value changes."+

@@ -70,3 +70,62 @@ func TestAnUpdateKeepsTheIgnoredItemsOfKubectl(t *testing.T) {
 		})
 	}
 }
+
+func TestIgnoredFieldsComeAndGoWithTheirItem(t *testing.T) {
+	t.Parallel()
+	const id = "Deployment.apps/web"
+	deployment := func(strategy, containers string) string {
+		return `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 0, strategy: {type: ` + strategy + `},
+  selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [` + containers + `]}}}}`
+	}
+	s := newRig(t).story("c", deployment("RollingUpdate", "{name: web, image: web:1, env: [{name: A, value: a}]}"))
+	s.component.IgnoreFields = component.FieldPaths{"*": {
+		"/spec/template/spec/containers/*/image", "/spec/template/spec/containers/*/env",
+	}}
+	wantContainers := func(images []any, names ...any) {
+		t.Helper()
+		var got []any
+		for _, container := range jsonvalue.Items(s.field(id, "spec.template.spec.containers")) {
+			got = append(got, jsonvalue.At(container, "image"))
+		}
+		s.compare(images, got)
+		s.compare(names, containersAndVariables(s.mustLive(id)))
+	}
+	s.mustApply()
+	s.edit(id, s.asJSON("spec: {template: {spec: {containers: [{name: web, image: web:2}]}}}"))
+
+	// A container without its ignored variables does not get them, even if the object is applied again.
+	template := s.field(id, "spec.template")
+	s.wantNothingToDo()
+	s.mustApply()
+	s.compare(template, s.field(id, "spec.template"))
+
+	const proxy = "{name: proxy, image: proxy:1, env: [{name: B, value: b}]}, "
+	s.write(deployment("RollingUpdate", proxy+"{name: web, image: web:1, env: [{name: A, value: a}]}"))
+	s.wantNoWarning()
+	s.mustApply()
+	wantContainers([]any{"proxy:1", "web:2"}, "proxy", "B", "web")
+
+	// The new strategy needs a PUT, which has to omit the former container as a whole.
+	s.write(deployment("Recreate", proxy+"{name: app, image: web:1, env: [{name: A, value: a}]}"))
+	s.wantNoWarning()
+	s.mustApply()
+	wantContainers([]any{"proxy:1", "web:1"}, "proxy", "B", "app", "A")
+}
+
+func TestANewItemOfAListWithoutKeysGetsItsIgnoredFields(t *testing.T) {
+	t.Parallel()
+	policy := func(ports string) string {
+		return "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: x}, " +
+			"spec: {podSelector: {}, ingress: [{ports: [" + ports + "]}]}}"
+	}
+	const id = "NetworkPolicy.networking.k8s.io/x"
+	s := newRig(t).story("c", policy("{port: 80, protocol: TCP}"))
+	s.component.IgnoreFields = component.FieldPaths{"*": {"/spec/ingress/*/ports/*/port"}}
+	s.mustApply()
+	s.edit(id, s.asJSON("spec: {ingress: [{ports: [{port: 90, protocol: TCP}]}]}"))
+
+	s.write(policy("{port: 80, protocol: TCP}, {port: 81, protocol: TCP}"))
+	s.mustApply()
+	s.compare(s.asJSON("[{ports: [{port: 90, protocol: TCP}, {port: 81, protocol: TCP}]}]"), s.asJSON(canonical(s.field(id, "spec.ingress"))))
+}

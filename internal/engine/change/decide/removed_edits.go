@@ -64,7 +64,10 @@ func RemovedEdits(want *component.Want, added []record.AddedField, key []byte) [
 
 // policyRemoves reports whether the update policy of an object removes a field that its manifest lacks.
 func policyRemoves(want *component.Want, edit Edit, survivesApply bool) bool {
-	isIgnored := ignoresPointer(want, edit.Pointer)
+	// The list item around the edit can have another index in the manifest. A pattern may name either.
+	inManifest, _ := fields.Translate(edit.Pointer, edit.Path, want.Object.Object)
+	isIgnored := ignoresPointer(want, edit.Pointer) || ignoresPointer(want, inManifest)
+
 	switch policy := want.Policies.Update; {
 	case policy == component.UpdateRecreate:
 		// The new object has only what the manifest says, even in ignored fields. Its pods are new in any case.

@@ -55,16 +55,20 @@ func TestRemovedEdits(t *testing.T) {
 		change func(*component.Want)
 		want   []string
 	}{
-		"an item is one edit":               {policy(component.UpdateSSAOverride), []string{variable, member}},
-		"recreate-if-immutable overrides":   {policy(component.UpdateRecreateIfImmutable), []string{variable, member}},
-		"a merge removes nothing":           {policy(component.UpdateSSAMerge), nil},
-		"nor does a patch":                  {policy(component.UpdatePatch), nil},
-		"a replacement removes all":         {policy(component.UpdateReplace), []string{variable, restart, console, member}},
-		"a new object needs no restart":     {policy(component.UpdateRecreate), []string{variable, console, member}},
-		"an object that is written once":    {func(w *component.Want) { w.Policies.Reconcile = component.ReconcileOnce }, nil},
-		"an ignored list stays":             {ignoring("/env"), []string{member}},
-		"another position is ignored":       {ignoring("/env/0"), []string{variable, member}},
-		"an ignored value goes with it":     {ignoring("/env/*/value"), []string{variable, member}},
+		"an item is one edit":             {policy(component.UpdateSSAOverride), []string{variable, member}},
+		"recreate-if-immutable overrides": {policy(component.UpdateRecreateIfImmutable), []string{variable, member}},
+		"a merge removes nothing":         {policy(component.UpdateSSAMerge), nil},
+		"nor does a patch":                {policy(component.UpdatePatch), nil},
+		"a replacement removes all":       {policy(component.UpdateReplace), []string{variable, restart, console, member}},
+		"a new object needs no restart":   {policy(component.UpdateRecreate), []string{variable, console, member}},
+		"an object that is written once":  {func(w *component.Want) { w.Policies.Reconcile = component.ReconcileOnce }, nil},
+		"an ignored list stays":           {ignoring("/env"), []string{member}},
+		"another position is ignored":     {ignoring("/env/0"), []string{variable, member}},
+		"an ignored value goes with it":   {ignoring("/env/*/value"), []string{variable, member}},
+		"its item is ignored by its index in the manifest": {func(w *component.Want) {
+			manifest(`{"env":[{"name":"A"}]}`)(w)
+			ignoring("/env/0/value")(w)
+		}, []string{member}},
 		"copied edits stay":                 {manifest(`{"env":[{"name":"A","value":"1"}],"zones":["hunter2"]}`), nil},
 		"a part of an item is copied":       {manifest(`{"env":[{"name":"A"}],"zones":["other"]}`), []string{variable + "/value", member}},
 		"a null in the manifest is no copy": {manifest(`{"env":[{"name":"A","value":null}]}`), []string{variable + "/value", member}},

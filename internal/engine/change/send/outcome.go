@@ -1,8 +1,6 @@
 package send
 
 import (
-	"slices"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -31,16 +29,39 @@ func ContentAfter(change *decide.Change) map[string]any {
 	// An update keeps the entries that controllers have added to lists and maps.
 	content := change.Object.DeepCopy().Object
 	fields.PutAdditions(content, change.Preserved.Additions)
+	return withLiveValuesOfIgnored(change, content)
+}
 
-	// An ignored field keeps its live value. If the live object lacks it, the update does not add it.
-	live := jsonvalue.ExpandAll(change.Live.Object, change.Ignored)
-	for _, pointer := range live {
-		value, _ := jsonvalue.ValueAt(change.Live.Object, pointer)
-		jsonvalue.PutValueAt(content, pointer, runtime.DeepCopyJSONValue(value))
+// withLiveValuesOfIgnored returns a copy of a manifest whose ignored fields are as in the live object. Those of a new
+// list item keep their values.
+func withLiveValuesOfIgnored(change *decide.Change, manifest map[string]any) map[string]any {
+	content := runtime.DeepCopyJSON(manifest)
+	keys := change.Preserved.Keys
+	live := change.Live.Object
+
+	// If the live object lacks an ignored field of an existing item, the update does not add it.
+	var unsent []string
+	for _, pointer := range jsonvalue.ExpandAll(manifest, change.Ignored) {
+		inLive, hasItems := keys.InLive(pointer, manifest, live)
+		if !hasItems {
+			continue
+		}
+		if value, exists := jsonvalue.ValueAt(live, inLive); exists {
+			jsonvalue.SetValueAt(content, pointer, runtime.DeepCopyJSONValue(value))
+		} else {
+			unsent = append(unsent, pointer)
+		}
 	}
-	unsent := slices.DeleteFunc(jsonvalue.ExpandAll(content, change.Ignored), func(pointer string) bool {
-		return slices.Contains(live, pointer)
-	})
+
+	// An ignored field that only the live object has stays, unless its item leaves.
+	for _, pointer := range jsonvalue.ExpandAll(live, change.Ignored) {
+		inManifest, hasItems := keys.InManifest(pointer, manifest, live)
+		if _, exists := jsonvalue.ValueAt(content, inManifest); hasItems && !exists {
+			value, _ := jsonvalue.ValueAt(live, pointer)
+			jsonvalue.PutValueAt(content, inManifest, runtime.DeepCopyJSONValue(value))
+		}
+	}
+
 	content, _ = jsonvalue.Without(content, unsent).(map[string]any)
 	return content
 }

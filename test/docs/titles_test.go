@@ -1,0 +1,100 @@
+package docs_test
+
+import (
+	"go/ast"
+	"go/token"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+var (
+	pageTitle = regexp.MustCompile(`(?m)^page_title: "(.+)"$`)
+	// namedGuide matches the title of a guide in a message, and the section before it, if there is one.
+	namedGuide = regexp.MustCompile(`(?:"([^"]+)" in )?the guide "([^"]+)"`)
+)
+
+// gitOpsTools are the values of the verb in `the guide "Migrate from %[1]s"`.
+var gitOpsTools = []string{"Flux", "Argo CD"}
+
+// A message has no links, so users search the manual for the title that it names.
+func TestMessagesNameExistingTitles(t *testing.T) {
+	guides := map[string]string{}
+	for _, page := range read(t, path.Join(root, "docs/guides")) {
+		if match := pageTitle.FindStringSubmatch(page); match != nil {
+			guides[match[1]] = page
+		}
+	}
+
+	named := 0
+	eachFile(t, func(files *token.FileSet, _ string, file *ast.File) {
+		for _, m := range messages(file) {
+			named += len(namedGuide.FindAllString(m.text, -1))
+			for _, title := range missingTitles(m.text, guides) {
+				t.Errorf("%s: the manual lacks the title %q", files.Position(m.position), title)
+			}
+		}
+	})
+	if named == 0 {
+		t.Error("found no message that names a guide")
+	}
+}
+
+// missingTitles returns the guides and sections that a message names and that do not exist. guides has the pages by title.
+func missingTitles(text string, guides map[string]string) []string {
+	var missing []string
+	for _, match := range namedGuide.FindAllStringSubmatch(text, -1) {
+		section := match[1]
+		for _, title := range possibleTitles(match[2]) {
+			page, exists := guides[title]
+			if !exists {
+				missing = append(missing, title)
+			} else if section != "" && !hasSection(page, section) {
+				missing = append(missing, section)
+			}
+		}
+	}
+	return missing
+}
+
+// possibleTitles returns a title as users see it: once for each tool if it has a formatting verb.
+func possibleTitles(title string) []string {
+	const verb = "%[1]s"
+	if !strings.Contains(title, verb) {
+		return []string{title}
+	}
+
+	var titles []string
+	for _, tool := range gitOpsTools {
+		titles = append(titles, strings.ReplaceAll(title, verb, tool))
+	}
+	return titles
+}
+
+func hasSection(page, section string) bool {
+	headings := heading.FindAllStringSubmatch(codeBlock.ReplaceAllString(page, ""), -1)
+	return slices.ContainsFunc(headings, func(match []string) bool { return match[1] == section })
+}
+
+func TestMissingTitles(t *testing.T) {
+	guides := map[string]string{
+		"Recipes":           "## Run a Job\n\n```sh\n# Comment\n```\n",
+		"Migrate from Flux": "## Suspend\n",
+	}
+	for text, want := range map[string][]string{
+		`Follow the guide "Recipes".`:                    nil,
+		`See "Run a Job" in the guide "Recipes".`:        nil,
+		`Follow the guide "Recipe".`:                     {"Recipe"},
+		`See "Run" in the guide "Recipes".`:              {"Run"},
+		`See "Suspend" in the guide "Recipes".`:          {"Suspend"},
+		`See "Comment" in the guide "Recipes".`:          {"Comment"},
+		`Follow the guide "Migrate from %[1]s".`:         {"Migrate from Argo CD"},
+		`See the guide "Recipes", or the guide "Other".`: {"Other"},
+	} {
+		if got := missingTitles(text, guides); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"testing"
 )
 
@@ -35,6 +36,36 @@ func TestNoRepositoryIsCloned(t *testing.T) {
 			t.Log(err)
 			if arguments, err := os.ReadFile(ran); err == nil {
 				t.Errorf("kustomize ran git %s", arguments)
+			}
+		})
+	}
+}
+
+func TestAnEmptyListIsNoEmptyKustomization(t *testing.T) {
+	const component = "kind: Component\napiVersion: kustomize.config.k8s.io/v1alpha1\n"
+	for name, test := range map[string]struct {
+		field, text string
+		isRefused   bool
+	}{
+		"a base has no resources":          {field: "resources", text: "resources: []"},
+		"a base has no labels":             {field: "resources", text: "commonLabels: {}"},
+		"a component has no patches":       {field: "components", text: component + "patches: []"},
+		"a base has only its kind":         {field: "resources", text: "kind: Kustomization", isRefused: true},
+		"the resources of a base are null": {field: "resources", text: "resources:", isRefused: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			out, err := new(Renderer).Render(t.Context(), files(t, map[string]string{
+				"kustomization.yaml":       "configMapGenerator: [{name: a}]\n" + test.field + ": [later]",
+				"later/kustomization.yaml": test.text,
+			}))
+			if test.isRefused {
+				if err == nil || !strings.Contains(err.Error(), "kustomization.yaml is empty") {
+					t.Errorf("got %v", err)
+				}
+				return
+			}
+			if err != nil || len(out.Manifests) != 1 {
+				t.Errorf("got %+v, %v", out, err)
 			}
 		})
 	}

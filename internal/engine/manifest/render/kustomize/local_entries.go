@@ -1,6 +1,7 @@
 package kustomize
 
 import (
+	"bytes"
 	"encoding/json"
 	"strings"
 
@@ -36,6 +37,11 @@ func localEntries(text []byte) []byte {
 
 	local, err := json.Marshal(k)
 	if err != nil {
+		return text
+	}
+	if bare, _ := json.Marshal(types.Kustomization{TypeMeta: k.TypeMeta}); bytes.Equal(local, bare) {
+		// Kustomize accepts "resources: []", but refuses a file without any field, and the encoding drops empty lists.
+		// Such a file has no entry that could be cloned.
 		return text
 	}
 	return local

@@ -233,6 +233,10 @@ func TestEvaluate(t *testing.T) {
 			files:    map[string]string{"a": "{{ range 9223372036854775807 }}{{ end }}"},
 			problems: []string{`a, line 1: the template takes more than 50000 steps. Check it for an endless loop`},
 		},
+		"a turn that ends with continue counts": {
+			files:    map[string]string{"a": "{{ range 9223372036854775807 }}{{ continue }}{{ end }}"},
+			problems: []string{`a, line 1: the template takes more than 50000 steps. Check it for an endless loop`},
+		},
 		"output is bounded": {
 			files: map[string]string{
 				"a": `{{ $x := repeat 1000000 "x" }}{{ range until 70 }}{{ $x }}{{ end }}`, "b": `{{ $x := "x" }}{{ range until 64 }}{{ $x = print $x $x }}{{ end }}`,

@@ -94,3 +94,41 @@ func TestAnErrorQuotesTheCodeOfTheAuthor(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestBreakAndContinue(t *testing.T) {
+	t.Parallel()
+	loop := func(keyword string) string {
+		return `{{ range list 1 2 3 }}{{ if eq . 2 }}{{ ` + keyword + ` }}{{ end }}{{ . }}{{ end }}`
+	}
+	for text, want := range map[string]string{
+		loop("continue"):                              "13",
+		loop("break"):                                 "1",
+		"{{ tpl `" + loop("continue") + "` . }}":      "13",
+		`{{ range 2 }}` + loop("break") + `{{ end }}`: "11",
+	} {
+		if got, err := one(t, nil, text); got != want || err != nil {
+			t.Errorf("%s: got %q and %v, want %q", text, got, err, want)
+		}
+	}
+}
+
+func TestALoopThatSkipsTurnsKeepsTheOtherPasswords(t *testing.T) {
+	t.Parallel()
+	in := input(map[string]string{"a.yaml": `{{ range $user, $_ := dict "a" 1 "b" 2 "c" 3 "d" 4 }}` +
+		`{{ if eq $user $.skip }}{{ continue }}{{ end }}{{ if eq $user $.stop }}{{ break }}{{ end }}` +
+		`{{ randAlphaNum 24 }} {{ end }}{{ randAlphaNum 12 }}`})
+	passwords := func(skip, stop string) []string {
+		in.Values = map[string]any{"skip": skip, "stop": stop}
+		result, err := Evaluate(t.Context(), in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		in.Generated = result.Generated
+		return strings.Fields(contents(t, result)["a.yaml"])
+	}
+
+	all := passwords("", "")
+	if diff := cmp.Diff([]string{all[0], all[2], all[4]}, passwords("b", "d")); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -20,9 +20,10 @@ const (
 	maxPrintedValues = 5_000_000 // values at any depth of a map or list that is printed or encoded
 )
 
-// builtins contains the functions of text/template, for its parser.
+// builtins contains the functions of text/template, for its parser. The parser only takes break and continue as
+// keywords if no function has their name.
 var builtins = func() map[string]any {
-	names := "and break call continue eq ge gt html index js le len lt ne not or print printf println slice urlquery"
+	names := "and call eq ge gt html index js le len lt ne not or print printf println slice urlquery"
 	known := map[string]any{}
 	for name := range strings.FieldsSeq(names) {
 		known[name] = true

@@ -2,6 +2,7 @@ package source
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
@@ -11,6 +12,7 @@ import (
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 	helmregistry "helm.sh/helm/v4/pkg/registry"
 	"oras.land/oras-go/v2/registry"
+	"oras.land/oras-go/v2/registry/remote"
 )
 
 // chartLayer is the media type of a chart's archive (Helm documentation, "Use
@@ -64,7 +66,7 @@ func (c RepositoryChart) layerOf(ctx context.Context, mediaTypes ...string) ([]b
 	return c.Access.layerAt(ctx, c.key(), mediaTypes...)
 }
 
-// layerAt pulls a layer of "oci://host/path:tag" or "oci://host/path@digest".
+// layerAt pulls a layer of the chart at "oci://host/path:tag" or "oci://host/path@digest".
 func (a Downloader) layerAt(ctx context.Context, address string, mediaTypes ...string) ([]byte, error) {
 	// A version in an index can contain "+", for which its tag has "_".
 	at, err := registry.ParseReference(strings.ReplaceAll(strings.TrimPrefix(address, ociScheme), "+", "_"))
@@ -75,7 +77,7 @@ func (a Downloader) layerAt(ctx context.Context, address string, mediaTypes ...s
 	if err != nil {
 		return nil, err
 	}
-	manifest, err := manifestOf(ctx, repository, at.ReferenceOrDefault())
+	manifest, err := chartManifestOf(ctx, repository, at.ReferenceOrDefault())
 	if err != nil {
 		return nil, err
 	}
@@ -85,6 +87,42 @@ func (a Downloader) layerAt(ctx context.Context, address string, mediaTypes ...s
 		hasType := func(of ocispec.Descriptor) bool { return of.MediaType == mediaType }
 		if i := slices.IndexFunc(manifest.Layers, hasType); i >= 0 {
 			return fetchLayer(ctx, repository, manifest.Layers[i])
+		}
+	}
+	return nil, errNoLayer
+}
+
+// maxMembers is the maximum number of manifests in an OCI index that are searched for a chart.
+const maxMembers = 100
+
+// chartManifestOf returns the manifest for a tag or digest. For an OCI index, which can give an image and its chart
+// one tag, that is the first member with a chart. An index inside the index is not searched.
+func chartManifestOf(ctx context.Context, repository *remote.Repository, reference string) (*ocispec.Manifest, error) {
+	text, err := manifestText(ctx, repository, reference)
+	if err != nil {
+		return nil, err
+	}
+	var index ocispec.Index
+	if json.Unmarshal(text, &index) != nil || len(index.Manifests) == 0 {
+		return parseManifest(text)
+	}
+
+	isChart := func(layer ocispec.Descriptor) bool { return slices.Contains(chartLayers, layer.MediaType) }
+	for i, member := range index.Manifests {
+		if i == maxMembers {
+			return nil, fmt.Errorf("the OCI index has no chart among its first %d manifests", maxMembers)
+		}
+		// Any other text would be read as a tag, which neither the pin nor a signature covers.
+		if member.Digest.Validate() != nil {
+			return nil, errors.New("the OCI index has an invalid digest")
+		}
+
+		manifest, err := manifestOf(ctx, repository, member.Digest.String())
+		if err != nil {
+			return nil, fmt.Errorf("reading %s of the OCI index: %w", member.Digest, err)
+		}
+		if slices.ContainsFunc(manifest.Layers, isChart) {
+			return manifest, nil
 		}
 	}
 	return nil, errNoLayer

@@ -23,7 +23,7 @@
 //     moving.go, manifest/inputs/pin.go.
 //   - How does a chart get its subcharts? dependencies.go.
 //   - Which login does a server get? registry.go, logins.go, oci_logins.go. For a chart in a bucket, see
-//     repository_bucket_login.go.
+//     repository_bucket_login.go. An unknown certificate gets its advice in registry_certificate.go.
 //   - Is the content signed? signature.go, cosign.go, provenance.go.
 //   - How are archives unpacked? archive.go, zip.go, links.go.
 //   - What is downloaded only once? cache*.go, shared.go.

@@ -3,6 +3,7 @@ package source
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -40,6 +41,16 @@ type FluxPlace struct {
 	// Through downloads at most limit bytes through the API server. It is nil if the URL does not
 	// belong to a Service.
 	Through func(ctx context.Context, limit int64) ([]byte, error)
+}
+
+// download fetches the archive from its URL.
+func (p FluxPlace) download(ctx context.Context) ([]byte, error) {
+	archive, err := Downloader{namedByThirdParty: true}.fetch(ctx, p.URL, p.URL, maxArchive)
+	if unknown, ok := errors.AsType[unknownAuthorityError](err); ok {
+		// No registry block applies to this download, so the advice would not work.
+		return nil, unknown.cause
+	}
+	return archive, err
 }
 
 // serviceTimeout is the timeout for a direct connection to a Service. Outside the cluster, its
@@ -92,7 +103,7 @@ func (f FluxArtifact) fetch(ctx context.Context) ([]byte, error) {
 
 	if place.Through == nil {
 		// The URL is not that of a Service, so the API server offers no second way.
-		archive, err := f.checkDigest(Downloader{namedByThirdParty: true}.fetch(ctx, place.URL, place.URL, maxArchive))
+		archive, err := f.checkDigest(place.download(ctx))
 		if err != nil {
 			return nil, fmt.Errorf("the archive %s cannot be downloaded: %w", place.URL, err)
 		}
@@ -101,7 +112,7 @@ func (f FluxArtifact) fetch(ctx context.Context) ([]byte, error) {
 
 	directCtx, cancel := context.WithTimeout(ctx, serviceTimeout)
 	defer cancel()
-	archive, directErr := f.checkDigest(Downloader{namedByThirdParty: true}.fetch(directCtx, place.URL, place.URL, maxArchive))
+	archive, directErr := f.checkDigest(place.download(directCtx))
 	if directErr == nil {
 		return archive, nil
 	}

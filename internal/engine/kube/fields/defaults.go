@@ -42,6 +42,7 @@ var builtinDefaults = map[string]string{
 	".spec.externalTrafficPolicy":            "Cluster",
 	".spec.sessionAffinity":                  "None",
 	".spec.type":                             "ClusterIP",
+	".spec.suspend":                          "false",
 	".spec.volumeMode":                       "Filesystem",
 }
 

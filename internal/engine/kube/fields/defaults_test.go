@@ -18,6 +18,8 @@ func TestIsEmptyOrDefault(t *testing.T) {
 		"an empty custom map":     {"example.com/v1", "/spec/selfSigned", `"spec":{"selfSigned":{}}`, false},
 		"a default":               {"v1", "/livenessProbe/periodSeconds", `"livenessProbe":{"periodSeconds":10}`, true},
 		"another value":           {"v1", "/livenessProbe/periodSeconds", `"livenessProbe":{"periodSeconds":11}`, false},
+		"a resumed CronJob":       {"batch/v1", "/spec/suspend", `"spec":{"suspend":false}`, true},
+		"a suspended CronJob":     {"batch/v1", "/spec/suspend", `"spec":{"suspend":true}`, false},
 		"a custom resource":       {"example.com/v1", "/spec/replicas", `"spec":{"replicas":1}`, false},
 		"a key of a ConfigMap":    {"v1", "/data/defaultMode", `"data":{"defaultMode":"420"}`, false},
 		"the pull policy of none": {"v1", "/imagePullPolicy", `"image":"r:5000/web","imagePullPolicy":"Always"`, true},

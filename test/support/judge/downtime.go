@@ -50,6 +50,9 @@ func restartsAtOnce(id ID, object States) bool {
 // unavailablePods returns how many pods a live workload ends without waiting for a new one.
 func unavailablePods(id ID, workload *unstructured.Unstructured) int64 {
 	if id.Kind == "StatefulSet" {
+		if strategy, _, _ := unstructured.NestedString(workload.Object, "spec", "updateStrategy", "type"); strategy == "Recreate" {
+			return podsOf(workload)
+		}
 		return 1
 	}
 	var deployment appsv1.Deployment

@@ -36,3 +36,29 @@ func TestDowntimeOfAnOverview(t *testing.T) {
 		}
 	}
 }
+
+func TestDowntimeOfAStatefulSet(t *testing.T) {
+	const (
+		spec     = "spec: {replicas: 3, updateStrategy: {type: %s}, template: {spec: {hostname: %s}}}"
+		restarts = "Restarts: StatefulSet db, 3 pods: hostname"
+		down     = "Downtime: StatefulSet db\n" + restarts
+	)
+	id, _ := ParseID("StatefulSet.apps/shop/db")
+	for name, test := range map[string]struct{ strategy, lines, finding string }{
+		"it is announced": {"Recreate", down, ""},
+		"it is omitted":   {"Recreate", restarts, "announces no downtime"},
+		"it is false":     {"RollingUpdate", down, "has not ended all its pods"},
+	} {
+		s := story{
+			changes:  `~ "KEY" = "created (1)" -> "updated (2): .spec.template.spec.hostname; restarts 3 pods"`,
+			overview: "Overview: 1 to update\n" + test.lines, writes: "u",
+			before: fmt.Sprintf(spec, test.strategy, "a"), after: fmt.Sprintf(spec, test.strategy, "b"),
+		}
+		output := s.output(id)
+		output.WithoutFields = true
+		found := strings.Join(Judge(output, s.cluster(t, id)).Findings, "\n")
+		if (found == "") != (test.finding == "") || !strings.Contains(found, test.finding) {
+			t.Errorf("%s: the findings are %q, want %q", name, found, test.finding)
+		}
+	}
+}

@@ -165,7 +165,7 @@ func TestTheAdvisedStopKeepsTheVolumeOfARenamedWorkload(t *testing.T) {
 	}{
 		"the claim of a StatefulSet": {set, func(s *story) {
 			s.write(setWithClaims("primary"))
-			s.wantSays(s.planWarnings(), stopFirst, "existingClaim")
+			s.wantSays(s.planWarnings(), stopFirst, "existingClaim", "a Service that selects both sends requests to both")
 			stop(s, set)
 		}},
 		"the chart's own claim": {own, func(s *story) { stop(s, own) }},

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
@@ -59,6 +60,20 @@ func TestAFormerWorkloadThatHoldsNothingKeepsServing(t *testing.T) {
 	s.wantOmits(s.timesOut("Not pruned until this object is ready: Deployment.apps/NAMESPACE/old."), "holds the", "kubectl delete")
 	r.edit("Deployment.apps/old", `{"metadata": {"annotations": {"terraform-provider-component/delete-policy": "orphan"}}}`)
 	s.wantOmits(s.timesOut("not scheduled"), "Not pruned")
+}
+
+func TestARollbackOfARenameStillHasTheFormerWorkload(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", workload("Deployment", "old", ""))
+	s.component.OnNotReady = component.NotReadyRollsBack
+	s.component.PodFailureTimeout = time.Second
+	s.mustApply()
+	former := s.mustLive("Deployment.apps/old").GetUID()
+
+	s.write(strings.Replace(workload("Deployment", "new", ""), "{labels:", "{annotations: {cluster.test/fail: image-pull}, labels:", 1))
+	_, err := s.apply()
+	s.wantError(err, "was rolled back")
+	s.compare(former, s.mustLive("Deployment.apps/old").GetUID())
 }
 
 func TestAFormerStatefulSetThatOwnsItsClaimsIsNotToBeDeleted(t *testing.T) {

@@ -12,6 +12,15 @@ updates:
     allow:
       # A module can be a direct dependency of one, and an indirect one of the other.
       - dependency-type: all
+    ignore:
+      # A new version of Kubernetes takes work by hand, and would hold up all other updates of the group.
+      - dependency-name: k8s.io/*
+        update-types: ["version-update:semver-minor"]
+      # These versions need Go 1.27. Remove both entries when the line "go" of go.mod gets it.
+      - dependency-name: sigs.k8s.io/kustomize/*
+        versions: [">= 0.21.3"]
+      - dependency-name: github.com/fluxcd/pkg/envsubst
+        versions: [">= 1.10.0"]
     groups:
       provider-and-cluster:
         patterns: ["*"]

@@ -192,6 +192,41 @@ func TestFurtherJSONObjectsLeaveTheFirstAsItIs(t *testing.T) {
 	}
 }
 
+func TestIgnoredTextAfterAJSONObjectGetsANote(t *testing.T) {
+	a, b, c := configMapInJSON("a"), configMapInJSON("b"), configMapInJSON("hidden")
+	typo := func(text string) string { return strings.TrimSuffix(text, "}") + ",}" }
+	for name, test := range map[string]struct {
+		text    string
+		objects int
+		hasNote bool
+	}{
+		"the first has a comma too many":  {typo(a) + "\n" + c, 1, true},
+		"the second has a comma too many": {a + "\n" + typo(b) + "\n" + c, 1, true},
+		"the second is cut off":           {a + "\n" + strings.TrimSuffix(c, "}"), 1, true},
+		"a comma is between them":         {a + ",\n" + c, 1, true},
+		"a comment is between them":       {a + "\n# next\n" + c, 1, true},
+		"a later document has two":        {a + "\n---\n" + b + "\n" + c, 2, true},
+		"all are valid":                   {a + "\n" + b + "\n" + c, 3, false},
+		"the only one has a comma":        {typo(a), 1, false},
+		"a comment follows":               {a + "\n# the end\n", 1, false},
+		"YAML follows":                    {a + "\n---\n" + configMap("b") + "...\n", 2, false},
+	} {
+		for _, file := range []string{"all.yaml", "all.json"} {
+			t.Run(name+" in "+file, func(t *testing.T) {
+				out := mustRender(t, files(t, map[string]string{file: test.text}))
+				var want []string
+				if test.hasNote {
+					want = append(want, file+" is only deployed in part: the text after one of its JSON objects is ignored. "+
+						"Correct the JSON, or put a line with --- between the objects.")
+				}
+				if diff := cmp.Diff(want, out.Unused); diff != "" || len(out.Manifests) != test.objects {
+					t.Errorf("got %v; the notes: %s", ids(out.Manifests), diff)
+				}
+			})
+		}
+	}
+}
+
 func TestAChartReadsOnlyTheFirstJSONObject(t *testing.T) {
 	out := mustRender(t, files(t, map[string]string{
 		"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "templates/all.yaml": configMapInJSON("a") + "\n" + configMapInJSON("b"),

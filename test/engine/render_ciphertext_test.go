@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
 func TestAPlanWarnsWhenASecretGetsAnEncryptedFile(t *testing.T) {
@@ -38,4 +39,38 @@ func TestAPlanWarnsWhenASecretGetsAnEncryptedFile(t *testing.T) {
 	s.wantOmits(s.planWarnings(), title)
 	s.template(secret)
 	s.wantOmits(s.planWarnings(), title)
+}
+
+func TestAPlanWarnsOfEncryptedValues(t *testing.T) {
+	t.Parallel()
+	const title = "The values of component NAMESPACE/c are still encrypted"
+	encrypted := map[string]any{"password": "ENC[AES256_GCM,data:b25l]", "sops": map[string]any{"mac": "ENC[AES256_GCM,data:dHdv]"}}
+	s := newRig(t).chartStory("c", valueOf("{{ .Values.password }}"))
+	s.setFile("values.yaml", "password: none")
+	warnings := func(argumentsChanged bool) string {
+		found, _ := s.engine.UnusedValues(s.Context(), s.mustPlan(), argumentsChanged, plan.ReportedUnusedValues{})
+		return text(found)
+	}
+
+	s.component.Values = encrypted
+	said := warnings(true)
+	s.wantSays(said, title, "values_files")
+	s.wantOmits(said, "no effect", "ENC[")
+
+	// These values are not those of SOPS.
+	s.component.Values = map[string]any{"sops": map[string]any{"enabled": true}}
+	said = warnings(true)
+	s.wantSays(said, "1 value of component NAMESPACE/c has no effect")
+	s.wantOmits(said, title)
+
+	s.component.Values = nil
+	s.mustApply()
+	s.component.Sensitive = encrypted
+	s.wantSays(warnings(false), title)
+	s.mustApply()
+	s.compare("", warnings(false))
+
+	// This chart passes the file on.
+	s.template(valueOf("{{ .Values.password }} {{ .Values.sops.mac }}"))
+	s.compare("", warnings(true))
 }

@@ -27,4 +27,10 @@ func TestAccComponentMisplacedKeys(t *testing.T) {
 	// One object provides source and the attribute beside it.
 	s.file("main.tf", webComponent(`source = { directory = "./manifests", path = "." }`, `path = "."`))
 	s.expectOmits(s.terraform(0, "validate", "-no-color"), "has no effect")
+
+	// A misplaced set may have any shape. The keys for secrets are not declared, so Terraform drops them.
+	s.file("main.tf", webComponent(`source = { helm_chart = { path = ".", set = { a = 1 }, set_sensitive = 1, set_wo = 1 } }`))
+	said := s.terraform(0, "validate", "-no-color")
+	s.expectSays(said, "source.helm_chart.set has no effect")
+	s.expectOmits(said, "set_sensitive", "set_wo")
 }

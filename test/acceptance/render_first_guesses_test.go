@@ -23,11 +23,11 @@ func TestAccAdviceForFirstGuesses(t *testing.T) {
 	s := newStory(t, "first-guesses")
 	s.files(chartWithAHook + "-- values.yaml --\ntag: mine\n")
 	const (
-		keys    = `skip_hooks = true, values_files = ["production.yaml"]`
-		source  = `source = { helm_chart = { path = "./chart", ` + keys + ` } }`
+		keys    = `skip_hooks = true; values_files = ["production.yaml"]; set = [{ name = "podAnnotations.a", value = "b" }]`
 		ownFile = `values_files = ["${path.module}/values.yaml"]`
 		ignored = "values_files does not read your values.yaml"
 	)
+	source := `source = { helm_chart = { path = "./chart", ` + strings.ReplaceAll(keys, ";", ",") + ` } }`
 	expectTag := func(want string) {
 		t.Helper()
 		if got := s.field("ConfigMap/NAMESPACE/app", "data", "tag"); got != want {
@@ -39,7 +39,8 @@ func TestAccAdviceForFirstGuesses(t *testing.T) {
 	s.file("main.tf", webComponent(source, ownFile))
 	said := s.apply()
 	s.expectSays(said, ignored, "source.helm_chart.skip_hooks has no effect", "Set `skip_hooks` beside `source`",
-		"source.helm_chart.values_files has no effect", "Set `values_files` beside `source`")
+		"source.helm_chart.values_files has no effect", "Set `values_files` beside `source`",
+		"source.helm_chart.set has no effect", "Set `set` beside `source`")
 	expectTag("1.0")
 	s.expectExists("ConfigMap/NAMESPACE/hook")
 
@@ -49,9 +50,10 @@ func TestAccAdviceForFirstGuesses(t *testing.T) {
 
 	// The keys work beside source. One object may provide them in both places.
 	s.delete("ConfigMap/NAMESPACE/hook")
-	s.file("main.tf", webComponent(source, strings.Split(keys, ", ")...))
+	s.file("main.tf", webComponent(source, strings.Split(keys, "; ")...))
 	s.expectOmits(s.apply(), "has no effect")
 	expectTag("production")
+	s.expectPrinted("b", "ConfigMap/NAMESPACE/app", "metadata", "annotations", "a")
 	s.expectGone("ConfigMap/NAMESPACE/hook")
 
 	s.file("main.tf", `data "component_render" "web" {

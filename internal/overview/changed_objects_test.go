@@ -97,6 +97,31 @@ func TestChangedFieldsCrowdOutNothing(t *testing.T) {
 	}
 }
 
+func TestHooksFollowTheChange(t *testing.T) {
+	overviewOf := func(all edits) []string {
+		c := all.change(t)
+		c.Hooks = []Hook{{"pre-upgrade", "Job.batch/shop/migrate"}}
+		c.DeleteHooks.Changed = []string{"Job.batch/shop/cleanup"}
+		return Of(c, nil)
+	}
+	all := edits{web: "{spec: {replicas: $}}"}
+	want := []string{
+		"Changed: Deployment web: replicas 1 -> 0", "Hooks:", "  pre-upgrade: Job migrate", "Delete hooks: changed Job cleanup",
+	}
+	if diff := cmp.Diff(want, overviewOf(all)[1:]); diff != "" {
+		t.Error(diff)
+	}
+
+	for i := range 40 {
+		all[fmt.Sprint(web, i)] = workload(fmt.Sprint("image", i, ":$"))
+		all[fmt.Sprint("ConfigMap/shop/a", i)] = fmt.Sprintf("{data: {key%d: v$}}", i)
+	}
+	full := overviewOf(all)
+	if len(full) != maxLines || !slices.Equal(full[maxLines-3:], want[1:]) {
+		t.Errorf("a full overview lacks its hooks:\n%s", strings.Join(full, "\n"))
+	}
+}
+
 func TestWrappedFieldsStayWithinTheHeight(t *testing.T) {
 	long := strings.Repeat("a", 200)
 	all := edits{}

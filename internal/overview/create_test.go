@@ -42,10 +42,10 @@ Volumes:
   PersistentVolumeClaim typo/data: 8Gi of class fast
   StatefulSet db: 8Gi of class fast for each pod
 CRDs: 1 new in example.com
-Hooks:
-  pre-install: Job migrate
 Other new objects: Namespace own, Secret kube-system/a, own/a
-Other changes: ConfigMap theirs/a`
+Other changes: ConfigMap theirs/a
+Hooks:
+  pre-install: Job migrate`
 	if diff := cmp.Diff(want, strings.Join(Of(complete(t, installation(), diff.Privacy{}), nil), "\n")); diff != "" {
 		t.Error(diff)
 	}

@@ -257,13 +257,13 @@ CRDs: 1 changed
   schemas get stricter: widgets (1)
   schemas get new defaults: widgets .b
   schemas get 2 new fields
-Hooks:
-  pre-upgrade: Job migrate, with 1 other object
-  post-upgrade: Secret b
 Known after apply: Secret a
 Other new objects: Service new
 Other changes: ConfigMap other/a: x 1 -> 2
-Only new version labels: 1 object`
+Only new version labels: 1 object
+Hooks:
+  pre-upgrade: Job migrate, with 1 other object
+  post-upgrade: Secret b`
 	if diff := cmp.Diff(want, strings.Join(Of(c, nil), "\n")); diff != "" {
 		t.Error(diff)
 	}

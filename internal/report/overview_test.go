@@ -59,9 +59,9 @@ Permissions:
 CRDs: 1 changed
   schemas get stricter: widgets (1)
   schemas get 2 new fields
+Only new version labels: 2 objects
 Hooks:
   pre-upgrade: Job migrate
-Only new version labels: 2 objects
 delete A/gone
 leave in the cluster A/stays
 update CustomResourceDefinition.apiextensions.k8s.io/widgets.a.io

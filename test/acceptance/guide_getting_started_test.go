@@ -61,6 +61,6 @@ func TestAccGettingStarted(t *testing.T) {
 	s.replace("main.tf", wrong, "replicaCount = 3")
 	s.replace("main.tf", `"5s"`, `"2m"`)
 	s.expectSays(s.apply(),
-		"The previous apply of component NAMESPACE/shop has failed", "Cause: Deployment shop:", "Apply complete!")
+		"An apply of component NAMESPACE/shop had failed before this run", "Cause: Deployment shop:", "Apply complete!")
 	s.destroy("shop")
 }

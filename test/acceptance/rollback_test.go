@@ -62,7 +62,7 @@ func TestAccComponentRollback(t *testing.T) {
 		t.Errorf("the plan was\n%s\nand is\n%s", planned, again)
 	}
 	s.expectSays(warning,
-		"The previous apply of component NAMESPACE/web has failed", "The provider has rolled back its changes.")
+		"An apply of component NAMESPACE/web had failed before this run", "The provider has rolled back its changes.")
 
 	// Reverting the configuration is all there is to do.
 	s.files(rollbackManifests)

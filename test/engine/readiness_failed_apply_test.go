@@ -8,7 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-const lastApplyFailed = "The previous apply of component NAMESPACE/c has failed"
+const lastApplyFailed = "An apply of component NAMESPACE/c had failed before this run"
 
 func TestThePlanAfterAFailedApply(t *testing.T) {
 	t.Parallel()
@@ -37,7 +37,7 @@ func TestThePlanAfterAFailedApply(t *testing.T) {
 		s.wantSays(text(planned.Checked.Warnings), lastApplyFailed, cause, "this apply only waits again")
 		s.compare("nothing to change", planned.Preview.Planned.Summary)
 		s.wantOmits(strings.Join(s.wire.all(func(request) bool { return true }), "\n"), "/leases", "/pods", "/events")
-		s.wantOmits(s.deletionWarnings(), "previous apply")
+		s.wantOmits(s.deletionWarnings(), "before this run")
 
 		s.write(working)
 		said := s.planWarnings()
@@ -69,7 +69,7 @@ func TestThePlanAfterAKilledApply(t *testing.T) {
 	s.wantError(s.dies())
 
 	said := s.planWarnings()
-	s.wantSays(said, "The previous apply of component NAMESPACE/c has not finished")
+	s.wantSays(said, "An apply of component NAMESPACE/c had not finished before this run")
 	s.wantOmits(said, "Cause")
 }
 
@@ -85,7 +85,7 @@ func TestThePlanMasksTheCauseOfAFailure(t *testing.T) {
 	_, err := s.apply()
 	s.wantError(err, "pre-upgrade hook")
 
-	said := titled(s.mustPlan().Checked.Warnings, "The previous apply")
+	said := titled(s.mustPlan().Checked.Warnings, "An apply of component")
 	s.wantSays(said, "Cause: Job migrate: (sensitive)")
 	s.wantOmits(said, secret, "only waits")
 }

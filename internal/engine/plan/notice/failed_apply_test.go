@@ -12,8 +12,8 @@ import (
 
 func TestFailedApply(t *testing.T) {
 	const (
-		failed     = "The previous apply of component shop/web has failed"
-		unfinished = "The previous apply of component shop/web has not finished"
+		failed     = "An apply of component shop/web had failed before this run"
+		unfinished = "An apply of component shop/web had not finished before this run"
 		crash      = "Deployment web: CrashLoopBackOff"
 		cause      = " Cause: " + crash
 		killed     = " It was killed, or it is still running."

@@ -56,10 +56,7 @@ func (r *release) findProviderFrom(from block, alias string) {
 
 	// In a called module, a block without options only declares that the caller passes the configuration.
 	blocks := slices.DeleteFunc(m.providers(helmProvider, alias), func(b block) bool {
-		// The argument alias is no option. A block with an alias has that one argument, and any other has none.
-		aliasArguments := min(len(alias), 1)
-		hasNoOptions := len(b.Body.Blocks) == 0 && len(b.Body.Attributes) == aliasArguments
-		return len(m.callers) > 0 && hasNoOptions
+		return len(m.callers) > 0 && !hasOptions(b)
 	})
 	r.wiring.uses = append(r.wiring.uses, use{at: from, alias: alias, inherited: len(blocks) == 0})
 

@@ -19,6 +19,8 @@ provider "helm" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     host = "https://cluster.example"
 
@@ -44,6 +46,8 @@ provider "helm" {
 
 provider "component" {
   alias = "any"
+
+  concise_plans = true
 
   kubernetes {
     host                     = try(var.connection.host, null)

@@ -12,6 +12,8 @@ provider "helm" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = "~/.kube/config"
   }
@@ -24,6 +26,8 @@ provider "helm" {
 
 provider "component" {
   alias = "eu"
+
+  concise_plans = true
 
   kubernetes {
     config_path = "~/.kube/eu"

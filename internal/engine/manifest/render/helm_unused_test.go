@@ -68,7 +68,7 @@ func TestUnusedValues(t *testing.T) {
 		"a key that a value refers to":        {"{own: a, backup: {text: '{{ .Values.own }}'}}", nil},
 		"a subchart that is switched off":     {"{store: {enabled: false, class: a}}", nil},
 		"switches with their defaults":        {"{store: {enabled: true}, tags: {data: true}}", nil},
-		"null, anchors and global":            {"{removed: null, x-common: 1, global: {a: 1}}", nil},
+		"null, anchors and global":            {"{removed: null, x-common: 1, _common: 1, .common: 1, global: {a: 1}}", nil},
 	} {
 		for _, helm := range []int{3, 4} {
 			t.Run(fmt.Sprintf("%s with Helm %d", name, helm), func(t *testing.T) {

@@ -81,6 +81,7 @@ func TestVersionOfAChartReference(t *testing.T) {
 	}{
 		"the latest of a repository":        {RepositoryChart{Repository: web, Name: "page"}, "1.1.0+build"},
 		"the latest of a registry":          {RepositoryChart{Repository: oci, Name: "page"}, "1.1.0+build"},
+		"a version without its build":       {RepositoryChart{Repository: web, Name: "page", Version: "1.1.0"}, "1.1.0+build"},
 		"the installed one of a repository": {RepositoryChart{Repository: web, Name: "page", Installed: "1.0.0"}, "1.0.0"},
 		"the installed one of a registry":   {RepositoryChart{Repository: oci, Name: "page", Installed: "1.0.0"}, "1.0.0"},
 		"a range ignores the installed one": {RepositoryChart{Repository: web, Name: "page", Version: "*", Installed: "1.0.0"},

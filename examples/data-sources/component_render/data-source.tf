@@ -5,7 +5,7 @@ data "component_render" "shop" {
   values    = { replicas = 2 }
 
   # What charts see of the cluster. By default, they see the Kubernetes version of the provider's libraries.
-  kubernetes_version = "1.33"
+  kubernetes_version = "1.33.2"
   api_versions       = ["monitoring.coreos.com/v1/ServiceMonitor"]
 }
 

@@ -32,6 +32,8 @@ module "cloud" {
 
 # For EKS, set host, cluster_ca_certificate and an eks block instead.
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = module.cloud.kubeconfig
   }

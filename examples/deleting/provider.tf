@@ -13,6 +13,8 @@ variable "kubeconfig" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

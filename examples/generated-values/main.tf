@@ -31,6 +31,8 @@ variable "new_login" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

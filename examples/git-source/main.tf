@@ -30,6 +30,8 @@ variable "release" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -25,6 +25,8 @@ variable "greeting" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

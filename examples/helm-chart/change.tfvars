@@ -1,6 +1,5 @@
 # The next version of the shop. It changes one field of one of the ten objects.
-# The plan lists it in changes:
 #
-#   "Deployment.apps/NAMESPACE/shop" = "updated (2): .spec.template.spec.containers[shop].image; restarts its pods"
+#   ~ Deployment.apps/NAMESPACE/shop: spec.template.spec.containers[0].image
 
 image_tag = "3.10"

@@ -32,6 +32,8 @@ variable "api_token" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -64,5 +66,5 @@ output "status" {
 }
 
 output "objects" {
-  value = keys(component.shop.changes)
+  value = keys(nonsensitive(component.shop.objects))
 }

@@ -32,6 +32,8 @@ variable "api_token" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -31,6 +31,8 @@ variable "chart_version" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

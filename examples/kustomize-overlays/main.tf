@@ -25,6 +25,8 @@ variable "environment" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -43,10 +45,6 @@ resource "component" "api" {
   pod_failure_timeout = "2m"
 }
 
-output "changes" {
-  value = component.api.changes
-}
-
 output "objects" {
-  value = keys(component.api.changes)
+  value = keys(nonsensitive(component.api.objects))
 }

@@ -25,6 +25,8 @@ variable "pull_secret" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -42,5 +44,5 @@ resource "component" "defaults" {
 }
 
 output "objects" {
-  value = keys(component.defaults.changes)
+  value = keys(nonsensitive(component.defaults.objects))
 }

@@ -25,6 +25,8 @@ variable "log_level" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -65,5 +67,5 @@ resource "component" "web" {
 }
 
 output "objects" {
-  value = keys(merge(component.settings.changes, component.web.changes))
+  value = concat(keys(nonsensitive(component.settings.objects)), keys(nonsensitive(component.web.objects)))
 }

@@ -25,6 +25,8 @@ variable "release" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -57,8 +59,4 @@ resource "component" "shop" {
       release   = var.release
     }
   }
-}
-
-output "changes" {
-  value = component.shop.changes
 }

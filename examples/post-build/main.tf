@@ -25,6 +25,8 @@ variable "image_tag" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

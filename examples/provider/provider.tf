@@ -7,6 +7,8 @@ terraform {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path    = "~/.kube/config"
     config_context = "staging"

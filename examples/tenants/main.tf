@@ -28,6 +28,8 @@ variable "tenants" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

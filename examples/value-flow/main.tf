@@ -25,6 +25,8 @@ variable "replicas" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -78,5 +80,5 @@ output "address" {
 }
 
 output "objects" {
-  value = concat(keys(component.web.changes), keys(component.links.changes))
+  value = concat(keys(nonsensitive(component.web.objects)), keys(nonsensitive(component.links.objects)))
 }

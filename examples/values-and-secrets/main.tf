@@ -47,6 +47,8 @@ variable "database_password_revision" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

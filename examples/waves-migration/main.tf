@@ -25,6 +25,8 @@ variable "release" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -46,10 +48,6 @@ resource "component" "app" {
   pod_failure_timeout = "2m"
 }
 
-output "changes" {
-  value = component.app.changes
-}
-
 output "objects" {
-  value = keys(component.app.changes)
+  value = keys(nonsensitive(component.app.objects))
 }

@@ -21,7 +21,7 @@ import (
 //	#   ~ Deployment.apps/NAMESPACE/web: spec.replicas, spec.template.spec.containers[0].image
 //	#   + ConfigMap/NAMESPACE/new
 //
-// A line can also quote an update from the attribute changes:
+// In the examples of earlier releases, a line can also quote an update from the attribute changes:
 //
 //	#   "Deployment.apps/NAMESPACE/web" = "updated (2): .spec.replicas"
 func expectedChanges(t *testing.T, path, namespace string) map[string]string {

@@ -95,11 +95,19 @@ func (w *workspace) verdicts(rule string, variables ...string) []string {
 	return said
 }
 
+// expect checks the verdicts about both forms of a plan. The example has concise_plans before and afterwards.
 func (w *workspace) expect(rule string, want []string, variables ...string) {
 	w.Helper()
+	const concise, usual = "concise_plans = true", "concise_plans = false"
 	if got := w.verdicts(rule, variables...); !slices.Equal(got, want) {
-		w.Errorf("%s says %q, want %q", rule, got, want)
+		w.Errorf("with %s, %s says %q, want %q", concise, rule, got, want)
 	}
+
+	w.replace("main.tf", concise, usual)
+	if got := w.verdicts(rule, variables...); !slices.Equal(got, want) {
+		w.Errorf("with %s, %s says %q, want %q", usual, rule, got, want)
+	}
+	w.replace("main.tf", usual, concise)
 }
 
 // The policies let a good plan pass, and name what is wrong with others.

@@ -23,6 +23,8 @@ variable "release" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -12,6 +12,8 @@ variable "kubeconfig" {
 }
 
 provider "component" {
+  concise_plans = true
+
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -13,13 +13,13 @@ import (
 
 // TestAccReadme runs the first example of the README. It keeps the plan, with which test/docs compares the README.
 func TestAccReadme(t *testing.T) {
-	s := newStory(t, "podinfo")
-	s.podinfoOfReadme()
-	s.apply()
+	w := followReadme(t, "podinfo")
+	w.podinfoOfReadme()
+	w.apply()
 
-	s.replace("main.tf", "replicaCount = 2", "replicaCount = 3")
-	s.guide("readme", s.plan())
-	s.destroy("podinfo")
+	w.replace("main.tf", "replicaCount = 2", "replicaCount = 3")
+	w.attributeExcerpt("readme", w.plan(), "details", "what_changes")
+	w.destroy("podinfo")
 }
 
 func TestAccReadmeImport(t *testing.T) {
@@ -77,7 +77,11 @@ func TestAccReadmeBlueprint(t *testing.T) {
 func followReadme(t *testing.T, name string) walkthrough {
 	t.Helper()
 	s := newStory(t, name)
-	return walkthrough{story: s, page: s.fileOfRepository("README.md"), name: name}
+	w := walkthrough{story: s, page: s.fileOfRepository("README.md"), name: name}
+
+	w.expectSays(w.code(`provider "component"`), conciseOption)
+	w.concisePlans(true)
+	return w
 }
 
 // podinfoOfReadme writes the first example of the README, for a local copy of its repository. It returns the folder

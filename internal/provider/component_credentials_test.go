@@ -25,6 +25,20 @@ func TestCredentialsOfAResource(t *testing.T) {
 	}
 }
 
+// The plugins helm-s3 and helm-gcs ignore repository_username and repository_password. Here, they are the bucket's keys.
+func TestCredentialsOfAResourceReachTheBucketOfItsChart(t *testing.T) {
+	t.Parallel()
+	own := source.Registry{Username: "access-key", Password: "secret-key"}
+	for _, repository := range []string{"s3://team/charts", "gs://team/charts"} {
+		registries := withCredentials(nil, own, source.RepositoryChart{Repository: repository, Name: "web"})
+		for _, file := range []string{"/index.yaml", "/web-1.0.0.tgz"} {
+			if got := registries.For(repository + file); got.Username != own.Username || got.Password != own.Password {
+				t.Errorf("%s%s gets the keys %q and %q", repository, file, got.Username, got.Password)
+			}
+		}
+	}
+}
+
 func TestCredentialFiles(t *testing.T) {
 	t.Parallel()
 	const pem = "-----BEGIN hidden"

@@ -12,10 +12,12 @@ import (
 
 var (
 	errorHeading = regexp.MustCompile(`(?m)^### (.+)$`)
+	// errorRow matches a row of the table of other errors, which begins with a title.
+	errorRow     = regexp.MustCompile(`(?m)^\| ([^|]+) \|`)
 	printedTitle = regexp.MustCompile(`(?m)^Error: (.+)$`)
 )
 
-// errorsOfOtherPrograms are the headings in the words of Terraform or Kubernetes.
+// errorsOfOtherPrograms are the titles in the words of Terraform or Kubernetes.
 var errorsOfOtherPrograms = []string{
 	"Failed to query available provider packages",
 	"The package doesn't match any of the checksums",
@@ -23,15 +25,21 @@ var errorsOfOtherPrograms = []string{
 	"Field is immutable",
 }
 
-// A user searches the guide for the title of an error, so a reworded title needs a new heading.
+// A user searches the guide for the title of an error, so a reworded title must change there, too.
 func TestTroubleshootingHasTheTitlesOfErrors(t *testing.T) {
 	const page = "docs/guides/troubleshooting.md"
-	headings := errorHeading.FindAllStringSubmatch(readFile(t, page), -1)
-	if len(headings) <= len(errorsOfOtherPrograms) {
-		t.Fatalf("%s has only %d headings for errors", page, len(headings))
+	text := readFile(t, page)
+	_, section, _ := strings.Cut(text, "\n## Other errors\n")
+	_, table, _ := strings.Cut(section, "| --- |\n")
+
+	headings := errorHeading.FindAllStringSubmatch(text, -1)
+	rows := errorRow.FindAllStringSubmatch(table, -1)
+	if len(headings) == 0 || len(rows) == 0 {
+		t.Fatalf("%s has %d headings and %d rows for errors, want some of both", page, len(headings), len(rows))
 	}
+
 	texts := textsOfTheProvider(t)
-	for _, match := range headings {
+	for _, match := range slices.Concat(headings, rows) {
 		if title := match[1]; !slices.Contains(errorsOfOtherPrograms, title) && !isAmong(title, texts) {
 			t.Errorf("%s: no message has the title %q", page, title)
 		}

@@ -24,13 +24,16 @@ type cascadeRoot struct {
 	stays bool
 }
 
+// IsCascadeRoot reports whether an object is a Namespace, a CRD or an APIService, whose deletion takes others along.
+func IsCascadeRoot(id object.ID) bool {
+	return id.GroupKind() == object.NamespaceKind || object.BringsTypes(id)
+}
+
 // deletedRoots returns the Namespaces, CRDs and APIServices that removals delete.
 func deletedRoots(removals []*record.Removal) (roots []cascadeRoot) {
 	for _, removal := range removals {
-		root := cascadeRoot{id: removal.Item.ID}
-		takesOthersAlong := root.isNamespace() || object.BringsTypes(root.id)
-		if takesOthersAlong && !removal.Orphan {
-			roots = append(roots, root)
+		if IsCascadeRoot(removal.Item.ID) && !removal.Orphan {
+			roots = append(roots, cascadeRoot{id: removal.Item.ID})
 		}
 	}
 	return roots
@@ -102,23 +105,14 @@ func (g Safeguard) discover(
 		return nil, nil
 	}
 
-	selected := func(gv schema.GroupVersion) bool {
-		if namespace >= 0 {
-			return true // A Namespace can contain objects of any group.
-		}
-		isServedByRoot := slices.Contains(roots, cascadeRoot{id: apiServiceOf(gv)})
-		matchesGroup := func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) }
-		return isServedByRoot || slices.ContainsFunc(patterns, matchesGroup)
-	}
+	selected := func(gv schema.GroupVersion) bool { return mayHaveOccupants(gv, roots, patterns) }
 
 	ctx, done := g.acquire(ctx)
 	defer done()
 	catalog := g.access.ProviderCluster().Catalog
 	types, err := catalog.DeletableTypes(ctx, selected)
 
-	// Deletions can precede the last check, and any check of a destroy that an earlier run has begun.
-	mayHaveStoppedAPI := g.checkpoint == lastCheck || g.resumed
-	if mayHaveStoppedAPI && cluster.IsUndiscovered(err) {
+	if g.mayFollowDeletions() && cluster.IsUndiscovered(err) {
 		// The component may already have deleted the pods behind its own APIService, which then never answers again.
 		types, err = catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool {
 			return selected(gv) && g.deleted[apiServiceOf(gv)] == nil
@@ -129,6 +123,22 @@ func (g Safeguard) discover(
 	}
 	return types, nil
 }
+
+// mayHaveOccupants reports whether an API group can have objects in a Namespace or an APIService among the roots, or
+// objects of the kinds in additional_managed_types.
+func mayHaveOccupants(gv schema.GroupVersion, roots []cascadeRoot, patterns []component.TypePattern) bool {
+	if slices.ContainsFunc(roots, cascadeRoot.isNamespace) {
+		return true // A Namespace can contain objects of any group.
+	}
+
+	isServedByRoot := slices.Contains(roots, cascadeRoot{id: apiServiceOf(gv)})
+	matchesGroup := func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) }
+	return isServedByRoot || slices.ContainsFunc(patterns, matchesGroup)
+}
+
+// mayFollowDeletions reports whether objects of the component may be gone by the time of a check. That holds for the
+// last check, and for any check of a destroy that an earlier run has begun.
+func (g Safeguard) mayFollowDeletions() bool { return g.checkpoint == lastCheck || g.resumed }
 
 // typesOf returns the types of the objects in a cascade root.
 func (g Safeguard) typesOf(ctx context.Context, root cascadeRoot, discovered []object.Type) ([]object.Type, error) {

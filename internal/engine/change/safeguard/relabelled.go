@@ -27,9 +27,8 @@ func Relabelled(
 	live observe.LiveObjects,
 ) (warnings []fault.Warning, _ error) {
 	// Read by name what should be deleted, but was not found by its label. It is either gone or relabelled.
-	// An orphan stays anyway, and a purged object or an expired Job is expected to be gone.
 	readUnlisted := func(ctx context.Context, removal *record.Removal) (*unstructured.Unstructured, error) {
-		if removal.Orphan || removal.Item.MayBeAbsent() || live[removal.Item.ID] != nil {
+		if !mayBeRelabelled(removal, live) {
 			return nil, nil
 		}
 		return observe.GetItem(ctx, s, &removal.Item)
@@ -77,6 +76,12 @@ func Relabelled(
 		})
 	}
 	return warnings, nil
+}
+
+// mayBeRelabelled reports whether an object should be deleted, but is not among those with the owner's label. An
+// orphan stays anyway, and a purged object or an expired Job is expected to be gone.
+func mayBeRelabelled(removal *record.Removal, live observe.LiveObjects) bool {
+	return !removal.Orphan && !removal.Item.MayBeAbsent() && live[removal.Item.ID] == nil
 }
 
 // isInOtherCluster reports whether the ownership labels of an object name the same component with another

@@ -27,7 +27,7 @@ type WithoutOperator struct {
 // withoutOperator returns the instances that may lose their operator, as far as they can be listed.
 func (g Safeguard) withoutOperator(
 	ctx context.Context, removals []*record.Removal, changes []*decide.Change,
-) (all []WithoutOperator) {
+) []WithoutOperator {
 	roots := g.abandonedCRDs(removals, changes)
 	if len(roots) == 0 && len(g.managedTypes) == 0 {
 		return nil
@@ -38,7 +38,11 @@ func (g Safeguard) withoutOperator(
 	g.deletedByPeers = g.deletedByOthers()
 	g.following = &session.Map[types.UID, bool]{}
 	results, _ := g.survey(ctx, roots, g.managedTypes)
+	return g.remainingInstances(results)
+}
 
+// remainingInstances returns the instances that nothing deletes, once for each kind.
+func (g Safeguard) remainingInstances(results []scanResult) (all []WithoutOperator) {
 	for _, scan := range results {
 		// The instances that would block the deletion of their type are those that nothing deletes.
 		remaining := scan.byOutcome[blocks]

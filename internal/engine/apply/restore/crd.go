@@ -17,10 +17,7 @@ import (
 // the former content lacks a stored version, or a field that others have begun to use. As in an update, only a CRD from
 // a chart's folder crds/ is held back (rules-ownership.md, "Changed CRDs").
 func (r *Rollback) holdBackCRD(ctx context.Context, o *formerObject, live *unstructured.Unstructured) (bool, error) {
-	isFromCRDsFolder := func(change *decide.Change) bool {
-		return change.ID == o.change.ID && change.Origin.Folder == object.ChartCRDs
-	}
-	if o.change.ID.GroupKind() != crd.Kind || !slices.ContainsFunc(r.Changes, isFromCRDsFolder) {
+	if !r.mayHoldBack(o.change.ID) {
 		return false, nil
 	}
 
@@ -40,4 +37,12 @@ func (r *Rollback) holdBackCRD(ctx context.Context, o *formerObject, live *unstr
 	}
 	o.difference = "it keeps its new content, which is in use (" + phrase.Listed(report.Obstacles()) + ")"
 	return true, nil
+}
+
+// mayHoldBack reports whether an object is a CRD that the update has taken from a chart's folder crds/.
+func (r *Rollback) mayHoldBack(id object.ID) bool {
+	isFromCRDsFolder := func(change *decide.Change) bool {
+		return change.ID == id && change.Origin.Folder == object.ChartCRDs
+	}
+	return id.GroupKind() == crd.Kind && slices.ContainsFunc(r.Changes, isFromCRDsFolder)
 }

@@ -28,16 +28,11 @@ import (
 func (b *Backup) savePatch(
 	ctx context.Context, owner component.Owner, change *decide.Change, backup *record.Backup,
 ) error {
-	before := backup.Record.Find(change.ID)
-	// The patch of an object that cannot be read yet is saved later, by Extend.
-	patchesNow := change.Action() == decide.Patch && !change.IsUnreadable()
-	// Undo takes back a patch, so the record has one for each patched object.
-	wasPatched := before != nil && before.Undo != nil
-	// A saved patch is never replaced, because a killed run may have changed the object since.
-	if !patchesNow || !wasPatched || backup.Patches[before.Key] != nil {
+	if !lacksPatch(backup, change) {
 		return nil
 	}
 
+	before := backup.Record.Find(change.ID)
 	content, _, err := livePatch(ctx, b.access, b.budget, owner, before)
 	if err != nil {
 		return err
@@ -47,6 +42,17 @@ func (b *Backup) savePatch(
 	}
 	backup.Patches[before.Key] = content
 	return nil
+}
+
+// lacksPatch reports whether a change replaces a patch that has to be added to a backup now.
+func lacksPatch(backup *record.Backup, change *decide.Change) bool {
+	before := backup.Record.Find(change.ID)
+	// The patch of an object that cannot be read yet is saved later, by Extend.
+	patchesNow := change.Action() == decide.Patch && !change.IsUnreadable()
+	// Undo takes back a patch, so the record has one for each patched object.
+	wasPatched := before != nil && before.Undo != nil
+	// A saved patch is never replaced, because a killed run may have changed the object since.
+	return patchesNow && wasPatched && backup.Patches[before.Key] == nil
 }
 
 // livePatch returns the fields that the component has patched in a live object, as JSON. That is null if there are

@@ -22,8 +22,7 @@ func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *u
 		return err
 	}
 	live = change.Live
-	// KeepsPods selects a StatefulSet whose former version can adopt the running pods.
-	if live == nil || live.GetDeletionTimestamp() != nil || !send.KeepsPods(change) {
+	if !mayKeepReplacement(change) {
 		return r.recreateFormer(ctx, o, live)
 	}
 
@@ -43,4 +42,9 @@ func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *u
 	o.live = mutable.live
 	o.recreated = true
 	return nil
+}
+
+// mayKeepReplacement reports whether the update has left a StatefulSet whose running pods also fit the former one.
+func mayKeepReplacement(change *decide.Change) bool {
+	return change.Live != nil && change.Live.GetDeletionTimestamp() == nil && send.KeepsPods(change)
 }

@@ -73,6 +73,12 @@ func (b *Budget) RetryOutage(ctx context.Context, request func() error) error {
 	return b.access.ConnectionError(err)
 }
 
+// AfterConflict reports whether a request has ended in a conflict, and gets another attempt with the current version
+// of its object. The first attempt has the number 1.
+func AfterConflict(err error, attempt int) bool {
+	return cluster.ReasonOf(err) == cluster.Conflict && attempt < cluster.ConflictAttempts
+}
+
 // AwaitServer waits until the API server answers again, for at most the duration of an outage. It
 // fails if another cluster answers.
 func AwaitServer(ctx context.Context, s *session.Access, id component.Identity) error {

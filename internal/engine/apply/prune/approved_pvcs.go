@@ -39,10 +39,15 @@ func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Remo
 
 	for _, pvc := range remaining.AllPVCs() {
 		err := r.Access.Cluster.Delete(ctx, cluster.PVCType, pvc.ID.Namespace, pvc.ID.Name, pvc.UID)
-		// Only an interruption or an outage is an error. After any other, the PVC is deleted with its Namespace.
-		if err != nil && (ctx.Err() != nil || cluster.IsOutage(err)) {
+		if endsDeletion(ctx, err) {
 			return r.Access.ConnectionError(fmt.Errorf("deleting %s: %w", pvc.ID, err))
 		}
 	}
 	return nil
+}
+
+// endsDeletion reports whether an interruption or an outage has failed the deletion of a PVC. After any other error,
+// the PVC is deleted with its Namespace.
+func endsDeletion(ctx context.Context, err error) bool {
+	return err != nil && (ctx.Err() != nil || cluster.IsOutage(err))
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -47,20 +48,30 @@ func (r *Remover) deleteDetached(
 
 	// Delete refuses each PVC whose loss the plan has not named. That one stays and is reported, as after any other
 	// error.
-	var orphaned []string
+	var kept []object.ID
 	for _, pvc := range pvcs {
 		err := r.Access.Cluster.Delete(ctx, cluster.PVCType, id.Namespace, pvc.ID.Name, pvc.UID)
 		if err != nil && !cluster.IsGone(err) {
-			orphaned = append(orphaned, pvc.ID.String()+"   of "+id.String())
+			kept = append(kept, pvc.ID)
 		}
 	}
 
-	if len(orphaned) > 0 && len(orphaned) == len(pvcs) {
-		// All of them stay, so one line in the warning suffices.
-		orphaned = []string{"the PVCs of " + id.String()}
-	}
-	r.KeptData.Add(orphaned...)
+	r.KeptData.Add(keptPVCLines(id, kept, len(pvcs))...)
 	return nil
+}
+
+// keptPVCLines returns what a warning says about the PVCs that outlive a StatefulSet. detached counts those that
+// Kubernetes would have deleted with it.
+func keptPVCLines(set object.ID, kept []object.ID, detached int) (lines []string) {
+	if len(kept) > 0 && len(kept) == detached {
+		// All of them stay, so one line suffices.
+		return []string{"the PVCs of " + set.String()}
+	}
+
+	for _, pvc := range kept {
+		lines = append(lines, pvc.String()+"   of "+set.String())
+	}
+	return lines
 }
 
 // DetachPVCs detaches the PVCs of a StatefulSet, so that Kubernetes does not delete them with it.
@@ -82,7 +93,7 @@ func detachPVCs(
 ) ([]loss.Data, error) {
 	id := object.IDOf(set)
 	live, err := s.Get(ctx, served, id)
-	if err != nil || live == nil || live.GetUID() != set.GetUID() {
+	if err != nil || !record.IsSameObject(set, live) {
 		return nil, err
 	}
 

@@ -20,10 +20,8 @@ func (r *Remover) vacate(
 	asUsual := func() error { return r.delete(ctx, served, live, usual) }
 	afterPods := func() error { return r.delete(ctx, served, live, cluster.Foreground) }
 
-	// A mount is exclusive if only one pod can write to it, as in a StatefulSet or with the strategy Recreate.
-	mounts := loss.ExclusiveMounts(object.IDOf(live), live.Object)
-	if len(mounts) == 0 || r.Occasion == InDestroy {
-		// No volume is exclusive, or no new pod follows.
+	mounts := r.mountsToVacate(live)
+	if len(mounts) == 0 {
 		return r.DeleteKeepingPVCs(ctx, served, live, r.deadline, asUsual)
 	}
 	if !loss.RulesOf(live.Object).DeletesPVCs() {
@@ -45,4 +43,13 @@ func (r *Remover) vacate(
 
 	// In the foreground, a StatefulSet would also wait for its PVCs, which the pod of a finished Job can hold forever.
 	return r.deleteDetached(ctx, served, live, r.deadline, afterPods)
+}
+
+// mountsToVacate returns the mounts that the pods of a deleted workload must leave before new pods start.
+func (r *Remover) mountsToVacate(live *unstructured.Unstructured) loss.Mounts {
+	if r.Occasion == InDestroy {
+		return nil // No new pod follows.
+	}
+	// A mount is exclusive if only one pod can write to it, as in a StatefulSet or with the strategy Recreate.
+	return loss.ExclusiveMounts(object.IDOf(live), live.Object)
 }

@@ -24,8 +24,28 @@ func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
 		stopped = r.hookEffects.stopped
 	}
 
-	// After a success or a rollback, no unfinished update remains that would bring a workload back.
-	isFinal := err == nil && (failure == nil || r.rolledBack != nil)
+	isFinal := err == nil && r.isUpdateOver(failure)
+	lines := downWorkloadLines(stopped, deleted, isFinal)
+	if len(lines) == 0 {
+		return
+	}
+
+	r.warnings = append(r.warnings, fault.Warning{
+		Title: fmt.Sprintf("Component %s has %s down after its hooks",
+			r.plan.Preview.Component, phrase.Counted(len(lines), "workload", "workloads")),
+		Lines: append(lines,
+			" These workloads had pods before the hooks. The provider starts a workload again only if it manages its replicas, "+
+				"and its wave follows the hooks. To start a stopped workload when the migration is over, run its command with the number of pods."),
+	})
+}
+
+// isUpdateOver reports whether the apply has succeeded or was rolled back. No unfinished update remains then that
+// would bring a workload back.
+func (r *runner) isUpdateOver(failure error) bool { return failure == nil || r.rolledBack != nil }
+
+// downWorkloadLines returns a line about each workload that only the user can bring back. isFinal says that the
+// workloads are known to be down, and that the update is over.
+func downWorkloadLines(stopped, deleted []*decide.Change, isFinal bool) []string {
 	var lines []string
 	for _, change := range stopped {
 		// fixed is false if the provider never sets the replicas, as with an autoscaler. Then the user has to.
@@ -45,15 +65,5 @@ func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
 		}
 	}
 
-	if len(lines) == 0 {
-		return
-	}
-
-	r.warnings = append(r.warnings, fault.Warning{
-		Title: fmt.Sprintf("Component %s has %s down after its hooks",
-			r.plan.Preview.Component, phrase.Counted(len(lines), "workload", "workloads")),
-		Lines: append(lines,
-			" These workloads had pods before the hooks. The provider starts a workload again only if it manages its replicas, "+
-				"and its wave follows the hooks. To start a stopped workload when the migration is over, run its command with the number of pods."),
-	})
+	return lines
 }

@@ -26,10 +26,7 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 	catalog := r.access.Cluster.Catalog
 	var written, former []object.Manifest
 	for _, change := range r.plan.Checked.Changes {
-		// The apply has not written the manifest of such an object, or has written only a part.
-		lacksManifest := change.Action() == decide.Keep || change.KeepsContent() || change.IsPatch()
-		isDeletedAgain := change.Policies.PurgeOrder != nil
-		if lacksManifest || isDeletedAgain {
+		if !installsManifest(change) {
 			continue
 		}
 		written = append(written, object.Manifest{Object: change.Object})
@@ -50,9 +47,7 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 		pending = slices.DeleteFunc(pending, func(gvk schema.GroupVersionKind) bool {
 			_, err := catalog.TypeFor(ctx, gvk)
 			_, wanted := defined[gvk]
-			isListed := err == nil
-			// Discovery is up to date for the kind, or the login has expired, so that waiting is of no use.
-			return isListed == wanted || cluster.IsLoggedOut(err)
+			return endsWaitForKind(wanted, err)
 		})
 		if len(pending) == 0 {
 			return nil
@@ -73,4 +68,19 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 			return nil
 		}
 	}
+}
+
+// installsManifest reports whether the apply writes the whole manifest of an object, and leaves it in the cluster.
+func installsManifest(change *decide.Change) bool {
+	// The apply has not written the manifest of such an object, or has written only a part.
+	lacksManifest := change.Action() == decide.Keep || change.KeepsContent() || change.IsPatch()
+	isDeletedAgain := change.Policies.PurgeOrder != nil
+	return !lacksManifest && !isDeletedAgain
+}
+
+// endsWaitForKind reports whether discovery is up to date for a kind, or the login has expired, so that waiting is of no
+// use. wanted is false for a version that the apply has removed.
+func endsWaitForKind(wanted bool, lookupErr error) bool {
+	isListed := lookupErr == nil
+	return isListed == wanted || cluster.IsLoggedOut(lookupErr)
 }

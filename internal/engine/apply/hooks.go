@@ -97,10 +97,7 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 
 	err := r.await(ctx, step)
 
-	// The earlier hooks are only deleted if this one has failed: not after its success, a timeout or Ctrl-C.
-	notReady, isNotReady := errors.AsType[*fault.NotReadyError](err)
-	hasFailed := isNotReady && notReady.Failed
-	if !hasFailed || ctx.Err() != nil || len(step.Earlier) == 0 {
+	if !deletesEarlierHooks(ctx, step, err) {
 		return err
 	}
 
@@ -111,6 +108,14 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 		return errors.Join(err, saveErr)
 	}
 	return errors.Join(err, r.deleteHooks(ctx, step.Earlier))
+}
+
+// deletesEarlierHooks reports whether the wait for a hook has ended with its failure, and temporary hooks have run
+// before it. They stay after its success, a timeout or Ctrl-C.
+func deletesEarlierHooks(ctx context.Context, step schedule.Step, waitErr error) bool {
+	notReady, isNotReady := errors.AsType[*fault.NotReadyError](waitErr)
+	hasFailed := isNotReady && notReady.Failed
+	return hasFailed && ctx.Err() == nil && len(step.Earlier) > 0
 }
 
 // endEvent deletes the temporary hooks of an event, such as those with the delete policy hook-succeeded. The record

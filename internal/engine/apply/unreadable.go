@@ -10,12 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// readAndDecide reads the objects that the plan could not read, and decides what happens to them. A stopped
-// component leaves its unchanged objects unread, because their type may need the stopped pods.
+// readAndDecide reads the objects that the plan could not read, and decides what happens to them.
 func (r *rollout) readAndDecide(ctx context.Context, changes []*decide.Change) error {
-	changes = slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
-		return r.component.Stopped && (change.Action() == decide.Keep || change.Action() == decide.Await)
-	})
+	changes = slices.DeleteFunc(slices.Clone(changes), r.leavesUnread)
 
 	// The read of a custom resource has to wait until its CRD or APIService serves the kind.
 	if unserved, _ := split(changes, isUnserved); len(unserved) > 0 {
@@ -34,4 +31,9 @@ func (r *rollout) readAndDecide(ctx context.Context, changes []*decide.Change) e
 		return fault.InterruptedWithProblems(ctx, failures...)
 	}
 	return errors.Join(failures...)
+}
+
+// leavesUnread reports whether an object is an unchanged one of a stopped component. Its type may need the stopped pods.
+func (r *rollout) leavesUnread(change *decide.Change) bool {
+	return r.component.Stopped && (change.Action() == decide.Keep || change.Action() == decide.Await)
 }

@@ -73,14 +73,19 @@ func latestRevision(
 		return nil, ""
 	}
 
-	const revision = diagnosis.RevisionAnnotation
 	sets, _ := s.ProviderCluster().ListMetadata(ctx, replicaSetType, live.GetNamespace(), selector)
 	for i := range sets {
-		if metav1.IsControlledBy(&sets[i], live) && sets[i].Annotations[revision] == live.GetAnnotations()[revision] {
+		if isLatestReplicaSet(&sets[i], live) {
 			return &sets[i], selector
 		}
 	}
 	return nil, ""
+}
+
+func isLatestReplicaSet(set, deployment metav1.Object) bool {
+	const revision = diagnosis.RevisionAnnotation
+	hasSameRevision := set.GetAnnotations()[revision] == deployment.GetAnnotations()[revision]
+	return metav1.IsControlledBy(set, deployment) && hasSameRevision
 }
 
 var replicaSetType = object.Type{

@@ -84,15 +84,20 @@ func (w *Waiter) DeleteStuckPods(ctx context.Context, targets []*Target) {
 	_ = w.Await(ctx, sets, Options{OutwaitFailures: true})
 
 	for _, t := range sets {
-		set := statefulSetOf(t.last)
-		// Until the controller has seen the rollback, the status cannot rule out a stuck pod.
-		mayBeBlocked := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation
-		stuck := &t.stuckPods
-		isDealtWith := len(stuck.deleted) > 0 || len(stuck.advice) > 0
-		if mayBeBlocked && !isDealtWith {
-			stuck.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:",
-				t.Change.ID.Namespace, "NAME")
-		}
+		t.adviseIfBlocked()
+	}
+}
+
+// adviseIfBlocked tells the user to delete a pod that may block a StatefulSet, unless the wait has dealt with one.
+func (t *Target) adviseIfBlocked() {
+	set := statefulSetOf(t.last)
+	// Until the controller has seen the rollback, the status cannot rule out a stuck pod.
+	mayBeBlocked := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation
+	stuck := &t.stuckPods
+	isDealtWith := len(stuck.deleted) > 0 || len(stuck.advice) > 0
+	if mayBeBlocked && !isDealtWith {
+		stuck.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:",
+			t.Change.ID.Namespace, "NAME")
 	}
 }
 
@@ -125,8 +130,7 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 	case err == nil:
 		stuck.deleted = append(stuck.deleted, pod.Name)
 		w.Sink.Emit(ctx, progress.PodDeleted(id.String(), t.Change.ID.String()))
-	case ctx.Err() == nil && !cluster.IsGone(err) && cluster.ReasonOf(err) != cluster.Conflict:
-		// The user has to act. That is not so if the pod is gone or has changed, or if the wait has just ended.
+	case isUpToUser(ctx, err):
 		stuck.forbidden = isForbidden(err)
 		why := fmt.Sprintf("Pod %s belongs to a superseded revision, and blocks the update. The provider could not delete it: %s. "+
 			"Delete it yourself:", pod.Name, w.Access.ServerText(id, err))
@@ -134,6 +138,12 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 		w.Sink.Emit(ctx, progress.Waiting("for %s, which the provider could not delete: %s",
 			id, deleteCommand(pod.Namespace, pod.Name)))
 	}
+}
+
+// isUpToUser reports whether the user has to delete a stuck pod after the provider's attempt has failed. That is not so
+// if the pod is gone or has changed, or if the wait has just ended.
+func isUpToUser(ctx context.Context, err error) bool {
+	return ctx.Err() == nil && !cluster.IsGone(err) && cluster.ReasonOf(err) != cluster.Conflict
 }
 
 func (stuck *stuckPods) advise(why, namespace, pod string) {

@@ -46,9 +46,7 @@ func (l *statusLine) tell(ctx context.Context) {
 		l.lastRead = time.Time{}
 	}
 
-	// A terminal shows a wait only after progress.Silence. The reads start just early enough for its first line.
-	isShownSoon := time.Since(l.began) >= progress.Silence-causeEvery
-	if isShownSoon && time.Since(l.lastRead) >= causeEvery {
+	if l.needsCause() {
 		brief, cancel := context.WithTimeout(ctx, readPodsEvery)
 		defer cancel()
 		pods := newPods(brief, l.waiter.Access, first)
@@ -62,6 +60,13 @@ func (l *statusLine) tell(ctx context.Context) {
 	reason := cmp.Or(l.cause, strings.TrimSuffix(first.Result.Message, "."))
 	l.waiter.Sink.Emit(ctx, progress.Pending("%s. %s: %s",
 		progressText(l.options, len(l.targets), len(unready)), first.Change.ID, reason))
+}
+
+// needsCause reports whether it is time to read the pods of the subject.
+func (l *statusLine) needsCause() bool {
+	// A terminal shows a wait only after progress.Silence. The reads start just early enough for its first line.
+	isShownSoon := time.Since(l.began) >= progress.Silence-causeEvery
+	return isShownSoon && time.Since(l.lastRead) >= causeEvery
 }
 
 // progressText says how far a wait has come.

@@ -70,16 +70,22 @@ func (w *Writer) Patch(
 		return written, err
 	})
 
+	if err != nil {
+		return nil, w.patchError(change, content, err)
+	}
+	return written, nil
+}
+
+// patchError returns the error that users see about a failed patch; nil if nothing is left to do.
+func (w *Writer) patchError(change *decide.Change, content map[string]any, err error) error {
 	switch reason := cluster.ReasonOf(err); {
-	case err == nil:
-		return written, nil
 	case reason != cluster.NotFound && reason != cluster.NamespaceMissing:
-		return nil, w.writeError(change, err)
+		return w.writeError(change, err)
 	case content == nil:
 		// The object is gone, and the patch with it.
-		return nil, nil
+		return nil
 	}
-	return nil, &fault.ObjectError{
+	return &fault.ObjectError{
 		ID:     change.ID,
 		Origin: change.Origin,
 		Title:  "Object to patch does not exist",

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -48,11 +49,10 @@ func (w *Writer) Scale(
 	sent := false
 	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 		live, err := w.Access.Get(ctx, change.Type, change.ID)
-		if err != nil || live == nil || live.GetUID() != change.Live.GetUID() {
+		if err != nil || !record.IsSameObject(change.Live, live) {
 			return nil, err
 		}
-		// An object without spec.replicas cannot be scaled, because SetField only replaces an existing field.
-		if running, set := object.ReplicasOf(live.Object); !set || running == replicas {
+		if !hasOtherReplicas(live, replicas) {
 			return live, nil
 		}
 
@@ -69,4 +69,11 @@ func (w *Writer) Scale(
 		return nil, nil
 	}
 	return live, nil
+}
+
+// hasOtherReplicas reports whether a workload has to be scaled. An object without spec.replicas cannot be, because
+// SetField only replaces an existing field.
+func hasOtherReplicas(live *unstructured.Unstructured, replicas int64) bool {
+	running, set := object.ReplicasOf(live.Object)
+	return set && running != replicas
 }

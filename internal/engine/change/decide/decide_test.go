@@ -305,3 +305,149 @@ func TestDecideAboutSpecialObjects(t *testing.T) {
 		})
 	}
 }
+
+// occasion is a row that varies a situation, with the action that it calls for.
+type occasion struct {
+	vary func(*Situation)
+	want Action
+}
+
+func expectActions(t *testing.T, base func() Situation, rows map[string]occasion) {
+	t.Helper()
+	for name, row := range rows {
+		s := base()
+		row.vary(&s)
+		if got := On(s); got != row.want {
+			t.Errorf("%s: got %s, want %s", name, got, row.want)
+		}
+	}
+}
+
+func TestAnObjectThatTemplatesOmitOnceItExists(t *testing.T) {
+	password := func() Situation {
+		s := unchanged()
+		s.UnlessExists = true
+		return s
+	}
+	expectActions(t, password, map[string]occasion{
+		"a newly generated password does not overwrite it": {func(s *Situation) { s.Digest = "d2" }, Keep},
+		"a password that the user has rotated stays":       {func(s *Situation) { s.Drifted = true }, Keep},
+		"it is written again if it is being deleted":       {func(s *Situation) { s.Terminating = true }, Update},
+		"it is created if it is missing":                   {func(s *Situation) { s.Ownership = component.Absent }, Create},
+	})
+}
+
+func TestAJobThatHasDoneItsWork(t *testing.T) {
+	purged := func() Situation {
+		s := unchanged()
+		s.Ownership = component.Absent
+		s.Recorded.Phase = record.Completed
+		return s
+	}
+	terminating := func(ownership component.Ownership) func(*Situation) {
+		return func(s *Situation) {
+			s.Ownership = ownership
+			s.Terminating = true
+		}
+	}
+	expectActions(t, purged, map[string]occasion{
+		"it does not run again":                        {func(*Situation) {}, Keep},
+		"it runs again as a hook that is due":          {func(s *Situation) { s.Rerun = true }, Create},
+		"it runs again with a respelled variable":      {func(s *Situation) { s.Respelled = true }, Create},
+		"it runs again with another manifest":          {func(s *Situation) { s.Digest = "d2" }, Create},
+		"it runs again if the record is lost":          {func(s *Situation) { s.Recorded = nil }, Create},
+		"its purge is still under way":                 {terminating(component.Ours), Keep},
+		"another component is deleting its namesake":   {terminating(component.Foreign), Refuse},
+		"the user has given up the policy once":        {func(s *Situation) { s.Recorded.Digest = record.CreateOnceDigest }, Create},
+		"a killed purge has left it, and it is edited": {func(s *Situation) { s.Ownership, s.Drifted = component.Ours, true }, Update},
+		"the policy once comes with another manifest": {
+			func(s *Situation) { s.Policies.Reconcile, s.Digest = component.ReconcileOnce, "d2" }, Create,
+		},
+	})
+}
+
+func TestWhenAPatchIsSent(t *testing.T) {
+	patched := func() Situation {
+		s := unchanged()
+		s.Ownership = component.Foreign
+		s.Policies.Update = component.UpdatePatch
+		return s
+	}
+	expectActions(t, patched, map[string]occasion{
+		"it is in place":                  {func(*Situation) {}, Keep},
+		"it is new":                       {func(s *Situation) { s.Recorded = nil }, Patch},
+		"it has changed":                  {func(s *Situation) { s.Digest = "d2" }, Patch},
+		"its object does not exist":       {func(s *Situation) { s.Ownership = component.Absent }, Patch},
+		"another tool has reset it":       {func(s *Situation) { s.Drifted = true }, Patch},
+		"its reapply interval has passed": {func(s *Situation) { s.Now = s.Now.Add(2 * time.Hour) }, Patch},
+	})
+}
+
+func TestAHookThatAnEarlierAttemptHasStarted(t *testing.T) {
+	started := func() Situation {
+		s := dueHook(component.Ours)
+		s.LiveDigest = s.Digest
+		return s
+	}
+	expectActions(t, started, map[string]occasion{
+		"it goes on running":               {func(*Situation) {}, Keep},
+		"it runs again if it has failed":   {func(s *Situation) { s.Failed = true }, Recreate},
+		"it runs again if it was edited":   {func(s *Situation) { s.Drifted = true }, Recreate},
+		"that of a former upgrade is over": {func(s *Situation) { s.LiveDigest = "old" }, Recreate},
+	})
+}
+
+func TestOnlyADueHookReplacesWhatHelmHasLeft(t *testing.T) {
+	leftover := func() Situation {
+		s := dueHook(component.Unowned)
+		s.Leftover = true
+		return s
+	}
+	expectActions(t, leftover, map[string]occasion{
+		"a finished Job makes way for the hook": {func(*Situation) {}, Recreate},
+		"any other object is adopted":           {func(s *Situation) { s.Leftover = false }, Adopt},
+		"the hook does not run in this apply":   {func(s *Situation) { s.Rerun = false }, Adopt},
+		"the hook is updated in place":          {func(s *Situation) { s.Policies.Update = component.UpdateSSAOverride }, Adopt},
+		"the user forbids adoptions":            {func(s *Situation) { s.Policies.Adoption = component.AdoptNever }, Refuse},
+	})
+}
+
+func TestDataThatWasKeptForTheNextComponent(t *testing.T) {
+	kept := func() Situation {
+		s := unchanged()
+		s.Ownership = component.Unowned
+		s.DisownedForSuccessor = true
+		s.Policies.Adoption = component.AdoptNever
+		return s
+	}
+	expectActions(t, kept, map[string]occasion{
+		"no adoption policy refuses it":  {func(*Situation) {}, Adopt},
+		"nobody has kept this PVC":       {func(s *Situation) { s.DisownedForSuccessor = false }, Refuse},
+		"a controller owns it by now":    {func(s *Situation) { s.Ownership = component.Foreign }, Refuse},
+		"the manifest only waits for it": {func(s *Situation) { s.Policies.Reconcile = component.ReconcileNever }, Await},
+	})
+}
+
+func TestIfAbsentLeavesAnObjectToWhoeverWasFirst(t *testing.T) {
+	ifAbsent := func() Situation {
+		s := unchanged()
+		s.Policies.Reconcile = component.ReconcileIfAbsent
+		s.Recorded.Digest = record.CreateOnceDigest
+		return s
+	}
+	expectActions(t, ifAbsent, map[string]occasion{
+		"nobody has created it":            {func(s *Situation) { s.Ownership = component.Absent }, Create},
+		"a person has created it":          {func(s *Situation) { s.Ownership = component.Unowned }, Await},
+		"another component has created it": {func(s *Situation) { s.Ownership = component.Foreign }, Await},
+		"this component has created it":    {func(s *Situation) { s.Digest = "d2" }, Keep},
+	})
+}
+
+func TestAJobCatchesUpWhenItLosesThePolicyOnce(t *testing.T) {
+	s := unchanged()
+	s.Policies.Update = component.UpdateRecreate
+	s.Recorded.Digest = record.CreateOnceDigest
+	if got := On(s); got != Recreate {
+		t.Errorf("got %s", got)
+	}
+}

@@ -211,6 +211,12 @@ func TestDecideAgain(t *testing.T) {
 		"another object has the leftover's name": {
 			before: leftover, ownership: component.Unowned, otherObject: true, after: recreate, unapproved: true,
 		},
+		"Helm's finished Job appears after the plan": {before: recreate, ownership: component.Unowned, after: recreate, unapproved: true},
+		"if-absent creates what has gone": {
+			before: decision{action: Await}, ownership: component.Absent, reconcile: component.ReconcileIfAbsent, after: create,
+		},
+		"a failed hook of this upgrade runs again": {before: recreate, ownership: component.Ours, liveDigest: "new", after: recreate},
+		"a create whose object is gone again":      {before: create, ownership: component.Absent, liveDigest: "new", after: create},
 		"if-absent leaves it to whoever was first": {
 			before: create, ownership: component.Unowned, reconcile: component.ReconcileIfAbsent, after: decision{action: Await},
 		},

@@ -12,8 +12,10 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 func TestRemovedEdits(t *testing.T) {
@@ -62,9 +64,15 @@ func TestRemovedEdits(t *testing.T) {
 		"a replacement removes all":       {policy(component.UpdateReplace), []string{variable, restart, console, member}},
 		"a new object needs no restart":   {policy(component.UpdateRecreate), []string{variable, console, member}},
 		"an object that is written once":  {func(w *component.Want) { w.Policies.Reconcile = component.ReconcileOnce }, nil},
-		"an ignored list stays":           {ignoring("/env"), []string{member}},
-		"another position is ignored":     {ignoring("/env/0"), []string{variable, member}},
-		"an ignored value goes with it":   {ignoring("/env/*/value"), []string{variable, member}},
+		"a hook has no ordinary update":   {func(w *component.Want) { w.Hook = &object.Hook{} }, nil},
+		"nor has a generated password":    {func(w *component.Want) { w.UnlessExists = true }, nil},
+		"a replacement spares ignored fields": {
+			func(w *component.Want) { w.Policies.Update, w.Ignored = component.UpdateReplace, []string{"/env"} },
+			[]string{restart, console, member},
+		},
+		"an ignored list stays":         {ignoring("/env"), []string{member}},
+		"another position is ignored":   {ignoring("/env/0"), []string{variable, member}},
+		"an ignored value goes with it": {ignoring("/env/*/value"), []string{variable, member}},
 		"its item is ignored by its index in the manifest": {func(w *component.Want) {
 			manifest(`{"env":[{"name":"A"}]}`)(w)
 			ignoring("/env/0/value")(w)
@@ -113,5 +121,32 @@ func TestTheClockAloneChangesNoContent(t *testing.T) {
 				t.Errorf("a listed object gets %s", got)
 			}
 		})
+	}
+}
+
+func TestEditsOfOneMapAndOfASetWithoutAKey(t *testing.T) {
+	want := &component.Want{Object: testinput.Object("Zone.example.org/eu", "zones: [a]")}
+	want.Policies.Update = component.UpdateRecreate
+	for name, c := range map[string]struct {
+		paths []fieldpath.Path
+		want  int
+	}{
+		"an added map is one edit with its keys": {
+			[]fieldpath.Path{fieldpath.MakePathOrDie("limits"), fieldpath.MakePathOrDie("limits", "cpu")}, 1,
+		},
+		"a restart in the pod template is no edit": {
+			[]fieldpath.Path{fieldpath.MakePathOrDie("metadata", "annotations", object.RestartedAtAnnotation)}, 0,
+		},
+		"without the record's key, no member counts as copied": {
+			[]fieldpath.Path{fieldpath.MakePathOrDie("zones", value.NewValueInterface("a"))}, 1,
+		},
+	} {
+		var added []record.AddedField
+		for _, path := range c.paths {
+			added = append(added, record.AddedField{Path: record.StoredPath(nil, path)})
+		}
+		if got := RemovedEdits(want, added, nil); len(got) != c.want {
+			t.Errorf("%s: got %v, want %d edits", name, got, c.want)
+		}
 	}
 }

@@ -3,10 +3,12 @@ package decide
 import (
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 func TestReplicasAfterAnUpdate(t *testing.T) {
@@ -37,5 +39,23 @@ func TestReplicasAfterAnUpdate(t *testing.T) {
 		if got := RulesAfter(test.live, want)[loss.Replicas]; got != test.want {
 			t.Errorf("%s: the replicas are %q, want %q", name, got, test.want)
 		}
+	}
+}
+
+func TestAStopNeverDeletesThePVCsOfItsReplicas(t *testing.T) {
+	const deletes = "spec: {persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}}"
+	for stopped, policy := range map[bool]string{false: "Delete", true: "Retain"} {
+		want := &component.Want{Object: testinput.Object("StatefulSet.apps/shop/db", deletes), Stopped: stopped}
+		if got := RulesAfter(loss.Snapshot{}, want)[loss.WhenScaled]; got != policy {
+			t.Errorf("with stopped = %t, whenScaled is %q, want %q", stopped, got, policy)
+		}
+	}
+}
+
+func TestUndoingAPatchRestoresOnlyThePatchedRules(t *testing.T) {
+	live := loss.Snapshot{Former: loss.Rules{loss.Replicas: "1"}}
+	live.Rules = loss.Rules{loss.Replicas: "3", loss.WhenScaled: "Delete"}
+	if diff := cmp.Diff(loss.Rules{loss.Replicas: "1", loss.WhenScaled: "Delete"}, RulesRestored(live)); diff != "" {
+		t.Error(diff)
 	}
 }

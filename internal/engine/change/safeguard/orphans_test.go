@@ -49,3 +49,21 @@ func TestTheStateAloneSaysWhichCRDAnOrphanNeeds(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichObjectsThatStayProtectTheirNamespace(t *testing.T) {
+	purged := orphaningOf(login, record.Traits{})
+	purged.Item.Phase = record.Completed
+	for name, c := range map[string]struct {
+		removal *record.Removal
+		want    bool
+	}{
+		"an orphan":                           {orphaningOf(login, record.Traits{}), true},
+		"no deleted object":                   {deletionOf(login), false},
+		"none that the component only awaits": {orphaningOf(login, record.Traits{OwnedByOthers: true}), false},
+		"none that was purged":                {purged, false},
+	} {
+		if got := endangeredOrphans(removalList{c.removal, deletionOf(shop)}); (len(got) > 0) != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

@@ -1,6 +1,8 @@
 package safeguard
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -100,6 +102,7 @@ func TestOutcomesOfInstances(t *testing.T) {
 		"Db.x.io/n/a owner:Db.x.io/n/b owner:Fleet.x.io/c; Db.x.io/n/b own; Fleet.x.io/c": blocks,
 		"Db.x.io/n/a owner:Db.x.io/n/b; Db.x.io/n/b terminating":                          awaited,
 		"Db.x.io/n/a owner:Db.x.io/n/gone":                                                awaited,
+		"Db.x.io/n/a terminating owner:Db.x.io/n/b; Db.x.io/n/b":                          awaited,
 		"Db.x.io/n/a owner:Unlisted.x.io/n/b":                                             blocks,
 		"Db.x.io/n/a owner:Db.x.io/n/b; Db.x.io/n/b owner:Db.x.io/n/a":                    blocks,
 
@@ -120,7 +123,7 @@ func TestOutcomesOfInstances(t *testing.T) {
 	}
 }
 
-// judgeScene returns the outcome of the first object of a scene in a destroy. A scene has all objects of the listed
+// judgeScene returns the outcome of the first object of a scene, by default in a destroy. A scene has all objects of the listed
 // kinds, separated by semicolons. Each is an ID, followed by its traits.
 func judgeScene(t *testing.T, in cascadeRoot, scene string) outcome {
 	t.Helper()
@@ -145,6 +148,7 @@ func judgeScene(t *testing.T, in cascadeRoot, scene string) outcome {
 	}
 	r := g.newRule(served)
 	r.finalizing = strings.Contains(scene, " finalizing")
+	r.wholeComponent = !strings.Contains(scene, " pruned")
 	for _, o := range occupants {
 		r.add(scope{kind: o.id.GroupKind()}, []*occupant{o})
 	}
@@ -182,4 +186,42 @@ func parseObject(t *testing.T, words []string) (object.ID, metav1.ObjectMeta) {
 		}
 	}
 	return id, meta
+}
+
+func TestThePVCOfAJobInADeletedNamespace(t *testing.T) {
+	const ofJob = pvc + " owner:Job.batch/n/j"
+	const deletedJob = "; Job.batch/n/j own"
+	for scene, want := range map[string]outcome{
+		ofJob + deletedJob:                                            namedLoss,
+		ofJob + " pruned" + deletedJob:                                blocks,
+		ofJob + "; Job.batch/n/j":                                     blocks,
+		ofJob + " label:example.com/owner-id=x" + deletedJob:          blocks,
+		ofJob + " approved label:example.com/owner-id=x" + deletedJob: derived,
+	} {
+		if got := judgeScene(t, inNamespace, scene); got != want {
+			t.Errorf("%s: got %s, want %s", scene, got, want)
+		}
+	}
+}
+
+func TestWhatOnlyLabelsAndAnnotationsTellApart(t *testing.T) {
+	recordOf := func(name string) string {
+		sum := sha256.Sum256([]byte(component.NewOwner("id", "n", name).ID))
+		return fmt.Sprintf("Secret/n/record by:ours label:app.kubernetes.io/managed-by=%[1]s label:%[1]s/owner-id=%x",
+			object.AnnotationPrefix, sum[:16])
+	}
+	for name, c := range map[string]struct {
+		scene string
+		want  outcome
+	}{
+		"the component's own record":     {recordOf("c"), derived},
+		"that of another component":      {recordOf("other"), blocks},
+		"the token of a ServiceAccount":  {"Secret/n/token by:kubectl annotation:kubernetes.io/service-account.name=app", derived},
+		"a by-product that has an owner": {project + "default by:argocd-server label:example.com/owner-id=x", blocks},
+		"an object of a nameless client": {"Db.x.io/n/a by:", blocks},
+	} {
+		if got := judgeScene(t, inNamespace, c.scene); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
 }

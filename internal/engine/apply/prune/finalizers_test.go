@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 func TestFinalizersKeepWhatTheyNeed(t *testing.T) {
@@ -63,6 +64,62 @@ func TestFinalizersKeepWhatTheyNeed(t *testing.T) {
 		}
 		if got := strings.Join(words[1:], " "); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestWhatAFinalizerMayNeed(t *testing.T) {
+	for name, c := range map[string]struct {
+		removal *record.Removal
+		want    bool
+	}{
+		"a deleted Secret":                {removalOf(login, deleted), true},
+		"the key that a patch has added":  {removalOf(login, patched), true},
+		"a Secret that stays is no issue": {removalOf(login, orphaned), false},
+		"nor is a Deployment":             {removalOf(web, deleted), false},
+	} {
+		if got := finalizerMayNeed(c.removal); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestAfterWhichObjectsAnOperatorCleansUp(t *testing.T) {
+	const finalizer = "metadata: {finalizers: [example.org/cleanup]}"
+	for name, c := range map[string]struct {
+		removal *record.Removal
+		live    string
+		want    bool
+	}{
+		"any custom resource":                {removal: removalOf(database, deleted), want: true},
+		"none that stays":                    {removal: removalOf(database, orphaned)},
+		"a Deployment with its finalizer":    {removalOf(web, deleted), finalizer, true},
+		"none that is gone already":          {removal: removalOf(web, deleted)},
+		"no Secret, which others wait for":   {removal: removalOf(login, deleted), live: finalizer},
+		"no Namespace, which comes too late": {removal: removalOf("Namespace/shop", deleted), live: finalizer},
+	} {
+		live := observe.LiveObjects{}
+		if c.live != "" {
+			live[c.removal.Item.ID] = testinput.Object(c.removal.Item.Key, c.live)
+		}
+		if got := isFinalized(c.removal, live); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestWhichSecretsWaitForACustomResource(t *testing.T) {
+	dependent := record.Traits{DependsOn: []object.ID{testinput.ID(database)}}
+	for name, c := range map[string]struct {
+		secret record.Traits
+		want   bool
+	}{
+		"even one that is gone already": {deleted, true},
+		"none that depends on it":       {dependent, false},
+	} {
+		needed := neededByFinalizers([]*record.Removal{removalOf(database, deleted), removalOf(login, c.secret)}, nil)
+		if got := needed[testinput.ID(login)]; got != c.want {
+			t.Errorf("%s: got %t", name, got)
 		}
 	}
 }

@@ -92,3 +92,20 @@ func TestDeleteOrder(t *testing.T) {
 		})
 	}
 }
+
+func TestWhichStageNeedNotWaitForPods(t *testing.T) {
+	const class = "StorageClass.storage.k8s.io/fast"
+	for name, c := range map[string]struct {
+		following *record.Removal
+		want      string
+	}{
+		"the workloads, if only a class follows": {removalOf(class, deleted), web},
+		"a class with a delete-order of its own": {removalOf(class, record.Traits{DeleteOrder: 1}), class},
+		"the Namespace":                          {removalOf("Namespace/shop", deleted), "Namespace/shop"},
+	} {
+		stages := Stages([]*record.Removal{removalOf(web, deleted), c.following}, nil)
+		if got := lastBeforeClasses(stages)[0].Item.Key; got != c.want {
+			t.Errorf("%s: got %s", name, got)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 func TestTheTimeThatAnInterruptedRollbackHas(t *testing.T) {
@@ -40,5 +41,13 @@ func TestTheTimeThatAnInterruptedRollbackHas(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+func TestWhichRunsCountAsCancelled(t *testing.T) {
+	for cause, want := range map[error]bool{nil: false, context.Canceled: true, context.DeadlineExceeded: false} {
+		if got := isCancelled(testinput.Context(t, cause)); got != want {
+			t.Errorf("after %v: got %t", cause, got)
+		}
 	}
 }

@@ -7,13 +7,17 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 func TestOutlast(t *testing.T) {
@@ -38,5 +42,51 @@ func TestOutlast(t *testing.T) {
 		if retried := c.requests > 1; requests != c.requests || (err == nil) != retried || (events == 1) != retried {
 			t.Errorf("%s: got %d requests, %d events and the error %v", name, requests, events, err)
 		}
+	}
+}
+
+func TestWhichRequestsGetAnotherAttempt(t *testing.T) {
+	for name, c := range map[string]struct {
+		err     error
+		attempt int
+		want    bool
+	}{
+		"a controller has written the status": {testinput.ErrConflict, 1, true},
+		"it has done so four times":           {testinput.ErrConflict, 4, true},
+		"the fifth conflict is the last":      {testinput.ErrConflict, 5, false},
+		"a webhook denies the request":        {testinput.ErrDenied, 1, false},
+		"the request has succeeded":           {nil, 1, false},
+	} {
+		if got := AfterConflict(c.err, c.attempt); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestAStalledRequestIsReportedOnceForEachReason(t *testing.T) {
+	for name, c := range map[string]struct {
+		failures []error
+		want     int
+	}{
+		"a conflict is no stall":      {[]error{testinput.ErrConflict}, 0},
+		"a webhook stays silent":      {[]error{testinput.ErrWebhookDown, testinput.ErrWebhookDown}, 1},
+		"then the API server is, too": {[]error{testinput.ErrWebhookDown, testinput.ErrUnreachable}, 2},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			reports := 0
+			s := session.New(session.Options{})
+			sink := s.Sink(component.Identity{}).With(func(context.Context, progress.Event) { reports++ })
+			retries := cluster.RetryPolicy{cluster.Conflict: time.Hour, cluster.Webhook: time.Hour, cluster.Unreachable: time.Hour}
+			answers := append(c.failures, nil)
+
+			_, err := Start(s, sink, time.Hour).Repeat(t.Context(), retries, func() (*unstructured.Unstructured, error) {
+				answer := answers[0]
+				answers = answers[1:]
+				return nil, answer
+			})
+			if err != nil || reports != c.want {
+				t.Errorf("%s: got %v after %d reports, want %d", name, err, reports, c.want)
+			}
+		})
 	}
 }

@@ -72,6 +72,14 @@ func TestWhatInstancesWaitFor(t *testing.T) {
 			[]string{custom("instance"), admission("*"), workload("apiVersion: batch/v1, kind: Job", "job", "operator")},
 			"write service, write app operator job, write hook, await needed operator, write instance, await",
 		},
+		"no namesake in another namespace": {
+			[]string{custom("instance"), admission("*"), strings.Replace(workload(deployment, "twin", "operator"), "namespace: ns", "namespace: other", 1)},
+			"write service, write app operator twin, write hook, await needed operator, write instance, await",
+		},
+		"no APIService of another group": {
+			[]string{custom("instance"), strings.Replace(aggregated, "example.com", "example.org", 1)},
+			begin + "await needed operator, write api, write instance, await",
+		},
 		"an unread object comes after the workloads": {[]string{custom("unread")}, begin + "read unread, write unread, await"},
 		"an object of others comes after the wait":   {[]string{custom("awaited")}, begin + "await, write awaited, await"},
 		"stopped workloads lose their pods last": {

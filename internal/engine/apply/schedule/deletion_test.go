@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 func TestHookObjectsOutlastTheRegularOnes(t *testing.T) {
@@ -34,6 +35,8 @@ func TestHookObjectsOutlastTheRegularOnes(t *testing.T) {
 	managed.Item.Managed = true
 	preDelete := regular("", "Secret", "before")
 	preDelete.Item.Planned = ""
+	unapplied := regular("", "Secret", "unapplied")
+	unapplied.Item.Planned = ""
 	orphan := regular("", "Secret", "after")
 	orphan.Orphan = true
 	claim := regular("", "PersistentVolumeClaim", "data")
@@ -57,6 +60,11 @@ func TestHookObjectsOutlastTheRegularOnes(t *testing.T) {
 		"depends-on, also through a hook":      {removals{hook("", "Secret", "s", dependent), dependent, settings}, "settings dependent s"},
 		"a workload holds a deleted PVC":       {removals{database, claim}, "data database"},
 		"it may hold a PVC that stays":         {removals{database, keptClaim}, "data"},
+		"a hook that depends on two goes once": {removals{hook("", "Secret", "s", settings, claim), settings, claim}, "settings data s"},
+		"an object that was never applied":     {removals{unapplied}, "unapplied"},
+		"depends-on an orphan":                 {removals{hook("", "Secret", "s", keptClaim), keptClaim}, "data"},
+		"a PVC holds no other object":          {removals{hook("", "PersistentVolumeClaim", "data"), settings}, "settings"},
+		"no other object holds a PV":           {removals{account, regular("", "PersistentVolume", "disk")}, "disk"},
 		"a PVC holds a deleted PV": {
 			removals{hook("", "PersistentVolumeClaim", "data"), regular("", "PersistentVolume", "disk")}, "disk data",
 		},
@@ -71,6 +79,24 @@ func TestHookObjectsOutlastTheRegularOnes(t *testing.T) {
 
 		if due := (Step{Kind: DeleteExcept}).Due(c.removals, hooks); len(due) != len(c.removals) {
 			t.Errorf("%s: a step that no post-delete hooks follow deletes only %d objects", name, len(due))
+		}
+	}
+}
+
+func TestWhichObjectADeleteHookStandsFor(t *testing.T) {
+	for name, c := range map[string]struct {
+		event, manifest, id string
+		want                bool
+	}{
+		"its manifest names the namespace":       {"post-delete", "Job.batch/shop/clean", "Job.batch/shop/clean", true},
+		"its manifest omits the namespace":       {"post-delete", "Job.batch/clean", "Job.batch/shop/clean", true},
+		"it names one for a cluster-scoped kind": {"post-delete", "Namespace/shop/jobs", "Namespace/jobs", true},
+		"it names another namespace":             {"post-delete", "Job.batch/other/clean", "Job.batch/shop/clean", false},
+		"it runs for another event":              {"pre-delete", "Job.batch/shop/clean", "Job.batch/shop/clean", false},
+	} {
+		hooks := []record.Hook{{Event: c.event, Object: testinput.Object(c.manifest).Object}}
+		if got := isHookOf(hooks, "post-delete", testinput.ID(c.id)); got != c.want {
+			t.Errorf("%s: got %t", name, got)
 		}
 	}
 }

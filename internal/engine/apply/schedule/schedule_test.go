@@ -12,6 +12,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
+	"github.com/kubewave/terraform-provider-component/internal/testchange"
 )
 
 func changeOf(name string, policies component.Policies) *decide.Change {
@@ -93,6 +95,10 @@ func TestDeletion(t *testing.T) {
 		end:                            nil,
 		"run hooks pre-delete, " + end: {{Event: "pre-delete", Object: inJobs}},
 		"delete except post-delete jobs home, run hooks post-delete, " + end: {{Event: "post-delete", Object: inJobs}},
+		// An earlier destroy has finished the first of two hooks.
+		"run hooks post-delete, " + end: {
+			{Event: "post-delete", Object: inJobs, Progress: record.HookFinished}, {Event: "post-delete", Object: inJobs},
+		},
 	} {
 		if got := printSteps(Deletion("home", hooks)); got != want {
 			t.Errorf("got %q, want %q", got, want)
@@ -109,6 +115,12 @@ func TestHooks(t *testing.T) {
 	app, plain, temporary := changeOf("app", component.Policies{}), object.Hook{}, object.Hook{Temporary: true}
 	finished := hook("pre", "a", -101, temporary)
 	finished.HookStep.Rerun = false
+	finishedInWave := hook("pre", "a", 0, object.Hook{InWave: true})
+	finishedInWave.HookStep.Rerun = false
+	purged := func(change *decide.Change) *decide.Change {
+		testchange.Purged(change)
+		return change
+	}
 	for name, c := range map[string]struct {
 		changes []*decide.Change
 		want    string
@@ -121,10 +133,72 @@ func TestHooks(t *testing.T) {
 			[]*decide.Change{hook("post", "a", 101, plain), app, hook("pre", "a", -101, plain)},
 			"run hook a, save, end pre, write app, await, save, run hook a, save, end post",
 		},
+		"a finished hook joins no wave":       {[]*decide.Change{finishedInWave, app}, "write app, await, end pre"},
+		"a temporary hook is not purged, too": {[]*decide.Change{purged(hook("pre", "a", -101, temporary))}, "run hook a, save, end pre a"},
+		"nor is a hook with the name of another object": {
+			[]*decide.Change{purged(hook("pre", "app", -101, object.Hook{SharesID: true})), app}, "run hook app, save, end pre, write app, await",
+		},
 		"a finished hook is only deleted": {[]*decide.Change{finished, hook("pre", "b", -101, temporary)}, "run hook b, save, end pre b a"},
 		"a hook with its own order joins that wave, and delays the end of its event": {
 			[]*decide.Change{hook("pre", "a", -101, temporary), app, hook("pre", "b", 0, object.Hook{InWave: true})},
 			"run hook a, save, write app b, await, end pre a",
+		},
+	} {
+		if got := printSteps(Rollout(Work{Changes: c.changes}), Start, Finish); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestAValueIsExportedFromTheObjectAndNotFromAHookWithItsName(t *testing.T) {
+	const service = "Service/shop/web"
+	hook := testchange.Of(decide.Create, service, testchange.RunsAt("pre"), testchange.SharesID)
+	hook.Policies.ApplyOrder = -101
+	work := Work{Changes: []*decide.Change{hook, testchange.Of(decide.Create, service)}, Exporting: map[string]bool{service: true}}
+
+	want := "run hook web, save, end pre, write web, await, read exports web"
+	if got := printSteps(Rollout(work), Start, Finish); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestAnApplyContinuesAfterAReplanThatLeavesNoStep(t *testing.T) {
+	later := changeOf("later", component.Policies{ApplyOrder: 5})
+	for order, want := range map[int]string{
+		1: "start later, write later, await, finish, commit, prune, remove release",
+		9: "commit, prune, remove release",
+	} {
+		replan := Step{Kind: Replan, Wave: progress.Wave{Order: order}}
+		if got := printSteps(After(replan, Work{Changes: []*decide.Change{later}})); got != want {
+			t.Errorf("after the order %d: got %q, want %q", order, got, want)
+		}
+	}
+}
+
+func TestWhenAWaveTurnsToTheObjectsOfOthers(t *testing.T) {
+	const theirs = "Secret/shop/theirs"
+	awaited := testchange.Of(decide.Await, theirs)
+	dependent := testchange.Of(decide.Create, "Deployment.apps/shop/web")
+	dependent.Policies.DependsOn = []object.ID{awaited.ID}
+	account := testchange.Of(decide.Create, "ServiceAccount/shop/app")
+	provisioned := testchange.Of(decide.Await, theirs)
+	provisioned.Policies.DependsOn = []object.ID{account.ID}
+	needed := testchange.Of(decide.Create, theirs)
+	for name, c := range map[string]struct {
+		changes []*decide.Change
+		want    string
+	}{
+		"at once, if it has no other": {[]*decide.Change{awaited}, "write theirs, await"},
+		"first, if an object depends on them": {
+			[]*decide.Change{dependent, awaited, testchange.Of(decide.Create, "ConfigMap/shop/settings")},
+			"write theirs, write settings, await needed theirs, write web, await",
+		},
+		"an object of its own keeps its turn": {
+			[]*decide.Change{dependent, needed, account}, "write app, write theirs, await needed theirs, write web, await",
+		},
+		"in between, it waits only for what they need": {
+			[]*decide.Change{dependent, provisioned, account},
+			"write app, await needed app, write theirs, await needed theirs, write web, await",
 		},
 	} {
 		if got := printSteps(Rollout(Work{Changes: c.changes}), Start, Finish); got != c.want {

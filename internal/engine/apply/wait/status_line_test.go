@@ -2,6 +2,8 @@ package wait
 
 import (
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
@@ -16,5 +18,23 @@ func TestPosition(t *testing.T) {
 		if got := progressText(options, 2, 1); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestWhenTheTerminalNeedsTheCauseOfAWait(t *testing.T) {
+	for name, c := range map[string]struct {
+		waited, sinceRead time.Duration
+		want              bool
+	}{
+		"the wait is long enough to be shown": {time.Hour, time.Hour, true},
+		"it has only begun":                   {0, time.Hour, false},
+		"the pods have just been read":        {time.Hour, 0, false},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			line := statusLine{began: time.Now().Add(-c.waited), lastRead: time.Now().Add(-c.sinceRead)}
+			if got := line.needsCause(); got != c.want {
+				t.Errorf("%s: got %t", name, got)
+			}
+		})
 	}
 }

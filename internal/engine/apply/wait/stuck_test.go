@@ -44,6 +44,10 @@ func TestStuckPods(t *testing.T) {
 	onDelete := func(s *statefulSet, _ *corev1.Pod) {
 		s.Spec.UpdateStrategy.Type = appsv1.OnDeleteStatefulSetStrategyType
 	}
+	unpartitioned := func(s *statefulSet, _ *corev1.Pod) {
+		s.Spec.UpdateStrategy.RollingUpdate = &appsv1.RollingUpdateStatefulSetStrategy{}
+	}
+	neverUpdated := func(s *statefulSet, _ *corev1.Pod) { s.Status.CurrentReplicas = 3 }
 	foreign := func(_ *statefulSet, p *corev1.Pod) { p.OwnerReferences[0].UID = "other" }
 	uncontrolled := func(_ *statefulSet, p *corev1.Pod) { p.OwnerReferences[0].Controller = nil }
 	terminating := func(_ *statefulSet, p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{} }
@@ -57,6 +61,11 @@ func TestStuckPods(t *testing.T) {
 		"the pod is ready":                           {[]change{ready}, false},
 		"the pod is terminating":                     {[]change{terminating}, false},
 		"the controller has not seen the write":      {[]change{unobserved}, false},
+		"the StatefulSet is being deleted":           {[]change{func(s *statefulSet, _ *corev1.Pod) { s.DeletionTimestamp = &metav1.Time{} }}, false},
+		"the status counts all pods as ready":        {[]change{func(s *statefulSet, _ *corev1.Pod) { s.Status.ReadyReplicas = 3 }}, false},
+		"the pod's name has no ordinal":              {[]change{func(_ *statefulSet, p *corev1.Pod) { p.Name = "db-debug" }}, false},
+		"a rolling update has no partition":          {[]change{unpartitioned}, true},
+		"no pod of the first revision has started":   {[]change{revision("old"), down, neverUpdated}, true},
 		"pods are replaced on request":               {[]change{onDelete}, false},
 		"the partition includes the pod":             {[]change{partition(0, 2)}, true},
 		"the partition excludes it":                  {[]change{partition(0, 3)}, false},

@@ -2,7 +2,9 @@ package wait
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -14,6 +16,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
+	"github.com/kubewave/terraform-provider-component/internal/testchange"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 var job = object.ID{Group: "batch", Kind: "Job", Namespace: "n", Name: "j"}
@@ -99,4 +104,60 @@ func TestASlowLookLeavesTimeForTheWatch(t *testing.T) {
 			t.Errorf("got error %v and status %v after %d looks, want readiness after one", err, target.Result, looks)
 		}
 	})
+}
+
+func TestAFailedObjectEndsTheWaitBeforeItBegins(t *testing.T) {
+	target := targetOf(testchange.Of(decide.Create, migration))
+	target.Result.State = status.Failed
+	if err := offlineWaiter().Await(t.Context(), []*Target{target}, Options{}); !errors.Is(err, ErrNotReady) {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestWhichObjectsAreNotLookedForAtTheStartOfAWatch(t *testing.T) {
+	for name, c := range map[string]struct {
+		action       decide.Action
+		seen         bool
+		interruption error
+	}{
+		"one that the watch has reported":    {action: decide.Create, seen: true},
+		"one that others have yet to create": {action: decide.Await},
+		"any after Ctrl-C":                   {action: decide.Create, interruption: context.Canceled},
+	} {
+		target := targetOf(testchange.Of(c.action, web))
+		target.seen = c.seen
+		pending := map[object.ID]*Target{target.Change.ID: target}
+		if err := offlineWaiter().handleUnseen(testinput.Context(t, c.interruption), pending, Options{}); err != nil || len(pending) != 1 {
+			t.Errorf("%s: got %v, and %d pending objects", name, err, len(pending))
+		}
+	}
+}
+
+func TestWhichObjectThatHasLeftTheWatchIsStillOurs(t *testing.T) {
+	w := offlineWaiter()
+	w.Owner = component.NewOwner("cluster", "shop", "web")
+	live := testinput.Object(web, testinput.Label(object.AnnotationPrefix+"/owner-id", w.Owner.Hash))
+	for name, c := range map[string]struct {
+		change *decide.Change
+		want   bool
+	}{
+		"the one that was written":    {testchange.Of(decide.Update, web), true},
+		"none that was never seen":    {testchange.Of(decide.Create, web), false},
+		"none that belongs to others": {testchange.Of(decide.Await, web), false},
+	} {
+		if got := w.stillOwns(t.Context(), targetOf(c.change), live); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestTheFirstOfManyDeadlinesCounts(t *testing.T) {
+	first := time.Now()
+	pending := map[object.ID]*Target{}
+	for i := range 100 {
+		pending[object.ID{Name: strconv.Itoa(i)}] = &Target{Deadline: first.Add(time.Duration(i) * time.Second)}
+	}
+	if got := earliestDue(pending); !got.Equal(first) {
+		t.Errorf("got %s, want %s", got, first)
+	}
 }

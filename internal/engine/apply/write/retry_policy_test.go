@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/testchange"
 )
 
 func TestRetryPolicy(t *testing.T) {
@@ -43,5 +44,30 @@ func TestARecreatedObjectWaitsForItsQuota(t *testing.T) {
 		errors.New("exceeded quota: one-service, requested: services=1")))
 	if first, again := w.retryPolicy(change)[full], w.retryPolicyAfterDeletion(change)[full]; first != 0 || again != quotaGrace {
 		t.Errorf("a create waits %v, and one after a deletion %v", first, again)
+	}
+}
+
+func TestAnotherComponentMayStartAWebhook(t *testing.T) {
+	w := offlineWriter()
+	w.Peers.Applying.Add(2)
+	if got := w.retryPolicy(testchange.Of(decide.Create, web))[cluster.Webhook]; got != cluster.UntilDeadline {
+		t.Errorf("a write waits %v", got)
+	}
+}
+
+func TestWhichObjectsBringAWebhook(t *testing.T) {
+	converts := testchange.Manifest("spec: {conversion: {strategy: Webhook}}")
+	for name, c := range map[string]struct {
+		change *decide.Change
+		want   bool
+	}{
+		"a webhook configuration":              {testchange.Of(decide.Create, "ValidatingWebhookConfiguration.admissionregistration.k8s.io/v"), true},
+		"a CRD with a conversion":              {testchange.Of(decide.Create, databaseCRD, converts), true},
+		"no other CRD":                         {testchange.Of(decide.Create, databaseCRD), false},
+		"no custom resource with such a field": {testchange.Of(decide.Create, database, converts), false},
+	} {
+		if got := HasWebhooks([]*decide.Change{c.change}); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
 	}
 }

@@ -44,14 +44,18 @@ func TestWhichObjectsReturnAfterAHook(t *testing.T) {
 		unreadable, want bool
 	}{
 		"an unchanged one that is gone": {change: testchange.Of(decide.Keep, settings), want: true},
-		"one that is terminating":       {change: testchange.Of(decide.Keep, settings), after: testinput.Object(settings, testinput.Terminating), want: true},
+		"one that is terminating": {
+			change: testchange.Of(decide.Keep, settings), after: testinput.Object(settings, testinput.Terminating), want: true,
+		},
 		"none that still exists":        {change: testchange.Of(decide.Keep, settings), after: testinput.Object(settings)},
 		"none that only cannot be read": {change: testchange.Of(decide.Keep, database), unreadable: true},
 		"none that is written anyway":   {change: testchange.Of(decide.Update, settings)},
 		"none that is written once":     {change: testchange.Of(decide.Keep, settings, testchange.Once)},
-		"no Job with a time to live":    {change: testchange.Of(decide.Keep, migration, testchange.Live("spec: {ttlSecondsAfterFinished: 1}"))},
-		"no PVC, which would be empty":  {change: testchange.Of(decide.Keep, "PersistentVolumeClaim/shop/data")},
-		"none that was going before":    {change: testchange.Of(decide.Keep, settings, testchange.Live(testinput.Terminating))},
+		"no Job with a time to live": {
+			change: testchange.Of(decide.Keep, migration, testchange.Live("spec: {ttlSecondsAfterFinished: 1}")),
+		},
+		"no PVC, which would be empty": {change: testchange.Of(decide.Keep, "PersistentVolumeClaim/shop/data")},
+		"none that was going before":   {change: testchange.Of(decide.Keep, settings, testchange.Live(testinput.Terminating))},
 	} {
 		effects := hookEffects{before: []*decide.Change{c.change}, vanished: sets.New[object.ID]()}
 		unreadable := observe.Unreadable{}
@@ -88,11 +92,15 @@ func TestWhichStepsStartAMigration(t *testing.T) {
 		step schedule.Step
 		want bool
 	}{
-		"a pre-upgrade Job":        {stepOf(schedule.RunHook, before), true},
-		"one that joins a wave":    {stepOf(schedule.Write, before), true},
-		"not its deletion":         {stepOf(schedule.EndEvent, before), false},
-		"no post-upgrade Job":      {stepOf(schedule.RunHook, testchange.Of(decide.Create, migration, testchange.RunsAt("post-upgrade"))), false},
-		"no hook that runs no pod": {stepOf(schedule.RunHook, testchange.Of(decide.Create, settings, testchange.RunsAt("pre-upgrade"))), false},
+		"a pre-upgrade Job":     {stepOf(schedule.RunHook, before), true},
+		"one that joins a wave": {stepOf(schedule.Write, before), true},
+		"not its deletion":      {stepOf(schedule.EndEvent, before), false},
+		"no post-upgrade Job": {
+			stepOf(schedule.RunHook, testchange.Of(decide.Create, migration, testchange.RunsAt("post-upgrade"))), false,
+		},
+		"no hook that runs no pod": {
+			stepOf(schedule.RunHook, testchange.Of(decide.Create, settings, testchange.RunsAt("pre-upgrade"))), false,
+		},
 	} {
 		if got := startsPreHook(c.step); got != c.want {
 			t.Errorf("%s: got %t", name, got)

@@ -17,11 +17,15 @@ func TestWhichDownWorkloadsTheUserHasToBringBack(t *testing.T) {
 		failure          error
 		rolledBack, want bool
 	}{
-		"one whose manifest has no replicas":  {stopped: changes{testchange.Of(decide.Keep, web)}, failure: testinput.ErrDenied, want: true},
+		"one whose manifest has no replicas": {
+			stopped: changes{testchange.Of(decide.Keep, web)}, failure: testinput.ErrDenied, want: true,
+		},
 		"none that the next apply starts":     {stopped: fixed, failure: testinput.ErrDenied},
 		"one that is stopped after a success": {stopped: fixed, want: true},
 		"or after a rollback":                 {stopped: fixed, failure: testinput.ErrDenied, rolledBack: true, want: true},
-		"none whose manifest asks for a stop": {stopped: changes{testchange.Of(decide.Update, web, testchange.Manifest("spec: {replicas: 0}"))}},
+		"none whose manifest asks for a stop": {
+			stopped: changes{testchange.Of(decide.Update, web, testchange.Manifest("spec: {replicas: 0}"))},
+		},
 		"an unchanged one that stays deleted": {deleted: fixed, want: true},
 		"not while the update is unfinished":  {deleted: fixed, failure: testinput.ErrDenied},
 		"no deleted one that has changed":     {deleted: changes{testchange.Of(decide.Update, web)}},

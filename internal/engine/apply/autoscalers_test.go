@@ -37,11 +37,17 @@ func TestWhenAWorkloadGetsItsReplicasBackFromItsAutoscaler(t *testing.T) {
 	}{
 		"a StatefulSet with whenScaled: Delete": {change: testchange.Of(decide.Update, db, two, five), want: afterPrune},
 		"it loses no autoscaler":                {testchange.Of(decide.Update, db, two, five), true, never},
-		"its manifest has no replicas":          {change: testchange.Of(decide.Update, db, testchange.Manifest(deletesPVCs), five), want: never},
-		"it retains its PVCs":                   {change: testchange.Of(decide.Update, db, testchange.Manifest(twoReplicas), five), want: twice},
-		"it is new":                             {change: testchange.Of(decide.Create, db, two), want: twice},
-		"it has these replicas already":         {change: testchange.Of(decide.Update, db, two, testchange.Live(twoReplicas)), want: twice},
-		"it is scaled from zero":                {change: testchange.Of(decide.Update, db, two, testchange.Live("spec: {replicas: 0}")), want: twice},
+		"its manifest has no replicas": {
+			change: testchange.Of(decide.Update, db, testchange.Manifest(deletesPVCs), five), want: never,
+		},
+		"it retains its PVCs": {
+			change: testchange.Of(decide.Update, db, testchange.Manifest(twoReplicas), five), want: twice,
+		},
+		"it is new":                     {change: testchange.Of(decide.Create, db, two), want: twice},
+		"it has these replicas already": {change: testchange.Of(decide.Update, db, two, testchange.Live(twoReplicas)), want: twice},
+		"it is scaled from zero": {
+			change: testchange.Of(decide.Update, db, two, testchange.Live("spec: {replicas: 0}")), want: twice,
+		},
 		"it is scaled to zero": {
 			change: testchange.Of(decide.Update, db, testchange.Manifest("spec: {replicas: 0}", deletesPVCs), five), want: twice,
 		},

@@ -28,15 +28,21 @@ func TestWhichObjectsAGrantCovers(t *testing.T) {
 		problem       error
 		written, want bool
 	}{
-		"one whose write was refused":          {change: testchange.Of(decide.Update, web), problem: about(web, testinput.ErrForbidden), want: true},
-		"none that a webhook has denied":       {change: testchange.Of(decide.Update, web), problem: about(web, testinput.ErrDenied)},
-		"none whose PVCs were refused":         {change: testchange.Of(decide.Update, web), problem: about(web, pvcs)},
-		"none beside the refused one":          {change: testchange.Of(decide.Update, web+"-2"), problem: about(web, testinput.ErrForbidden)},
-		"none for an error about no object":    {change: testchange.Of(decide.Update, web), problem: testinput.ErrForbidden},
-		"one whose dry run was refused":        {change: testchange.Of(decide.Update, web, lacksVerb), want: true},
-		"unless its write has succeeded":       {change: testchange.Of(decide.Update, web, lacksVerb), written: true},
-		"no patched one":                       {change: testchange.Of(decide.Patch, web, lacksVerb, testchange.Patched)},
-		"no Role that would escalate":          {change: testchange.Of(decide.Update, "Role.rbac.authorization.k8s.io/shop/admin", escalates)},
+		"one whose write was refused": {
+			change: testchange.Of(decide.Update, web), problem: about(web, testinput.ErrForbidden), want: true,
+		},
+		"none that a webhook has denied": {change: testchange.Of(decide.Update, web), problem: about(web, testinput.ErrDenied)},
+		"none whose PVCs were refused":   {change: testchange.Of(decide.Update, web), problem: about(web, pvcs)},
+		"none beside the refused one": {
+			change: testchange.Of(decide.Update, web+"-2"), problem: about(web, testinput.ErrForbidden),
+		},
+		"none for an error about no object": {change: testchange.Of(decide.Update, web), problem: testinput.ErrForbidden},
+		"one whose dry run was refused":     {change: testchange.Of(decide.Update, web, lacksVerb), want: true},
+		"unless its write has succeeded":    {change: testchange.Of(decide.Update, web, lacksVerb), written: true},
+		"no patched one":                    {change: testchange.Of(decide.Patch, web, lacksVerb, testchange.Patched)},
+		"no Role that would escalate": {
+			change: testchange.Of(decide.Update, "Role.rbac.authorization.k8s.io/shop/admin", escalates),
+		},
 		"a Secret, whose refusal has no words": {change: testchange.Of(decide.Update, "Secret/shop/login", refusedAtPlan("")), want: true},
 		"no Secret that was not refused":       {change: testchange.Of(decide.Update, "Secret/shop/login")},
 	} {

@@ -29,12 +29,18 @@ func TestWhichStepsAnObjectGets(t *testing.T) {
 		// want has the event of each step, or "wave". Those with * read the object again, and decide then.
 		want string
 	}{
-		"a regular object":                         {testchange.Of(decide.Update, migration), nil, "wave"},
-		"a hook for two events":                    {testchange.Of(decide.Create, migration, testchange.RunsAt("")), hooks{own("pre"), own("post")}, "pre* post*"},
-		"a hook that has finished":                 {testchange.Of(decide.Keep, migration, testchange.Hook), hooks{own("done")}, "done"},
-		"a hook that does not run":                 {testchange.Of(decide.Keep, migration, testchange.Hook), nil, "wave"},
-		"a regular object with the name of a hook": {testchange.Of(decide.Keep, migration, testchange.Rerun), hooks{namesake("pre")}, "pre* wave*"},
-		"an idle hook with the name of another":    {testchange.Of(decide.Keep, migration, testchange.RunsAt("")), hooks{namesake("pre")}, "pre* wave"},
+		"a regular object": {testchange.Of(decide.Update, migration), nil, "wave"},
+		"a hook for two events": {
+			testchange.Of(decide.Create, migration, testchange.RunsAt("")), hooks{own("pre"), own("post")}, "pre* post*",
+		},
+		"a hook that has finished": {testchange.Of(decide.Keep, migration, testchange.Hook), hooks{own("done")}, "done"},
+		"a hook that does not run": {testchange.Of(decide.Keep, migration, testchange.Hook), nil, "wave"},
+		"a regular object with the name of a hook": {
+			testchange.Of(decide.Keep, migration, testchange.Rerun), hooks{namesake("pre")}, "pre* wave*",
+		},
+		"an idle hook with the name of another": {
+			testchange.Of(decide.Keep, migration, testchange.RunsAt("")), hooks{namesake("pre")}, "pre* wave",
+		},
 		"two hooks with one name": {
 			testchange.Of(decide.Create, migration, testchange.RunsAt("")), hooks{own("pre"), namesake("post")}, "pre* post*",
 		},
@@ -66,11 +72,13 @@ func TestWhichHooksHaveRunForAllTheirEvents(t *testing.T) {
 		hook *decide.Change
 		want bool
 	}{
-		"an install Job that is adopted":   {install(decide.Adopt, testchange.Live()), true},
-		"one that a failed create adopted": {install(decide.Keep, testchange.Recorded(record.Item{Traits: record.Traits{Adopted: true}})), true},
-		"none that a failed create ran":    {install(decide.Keep, testchange.Recorded(record.Item{})), false},
-		"no new one":                       {install(decide.Create, testchange.Absent), false},
-		"no adopted upgrade hook":          {testchange.Of(decide.Adopt, migration, testchange.Hook), false},
+		"an install Job that is adopted": {install(decide.Adopt, testchange.Live()), true},
+		"one that a failed create adopted": {
+			install(decide.Keep, testchange.Recorded(record.Item{Traits: record.Traits{Adopted: true}})), true,
+		},
+		"none that a failed create ran": {install(decide.Keep, testchange.Recorded(record.Item{})), false},
+		"no new one":                    {install(decide.Create, testchange.Absent), false},
+		"no adopted upgrade hook":       {testchange.Of(decide.Adopt, migration, testchange.Hook), false},
 	} {
 		if got := runNameOf(c.hook, "pre-install") == runNameOf(c.hook, "post-install"); got != c.want {
 			t.Errorf("%s: got %t", name, got)

@@ -72,10 +72,12 @@ func TestWhenAnErrorAdvisesToRecreateAJob(t *testing.T) {
 		state  status.State
 		want   bool
 	}{
-		"it has failed":                 {testchange.Of(decide.Create, migration), status.Failed, true},
-		"it still runs":                 {testchange.Of(decide.Create, migration), status.InProgress, false},
-		"a Deployment has failed":       {testchange.Of(decide.Create, web), status.Failed, false},
-		"it has that policy already":    {testchange.Of(decide.Create, migration, testchange.UpdatePolicy(component.UpdateRecreate)), status.Failed, false},
+		"it has failed":           {testchange.Of(decide.Create, migration), status.Failed, true},
+		"it still runs":           {testchange.Of(decide.Create, migration), status.InProgress, false},
+		"a Deployment has failed": {testchange.Of(decide.Create, web), status.Failed, false},
+		"it has that policy already": {
+			testchange.Of(decide.Create, migration, testchange.UpdatePolicy(component.UpdateRecreate)), status.Failed, false,
+		},
 		"hook-failed deletes it anyway": {testchange.Of(decide.Create, migration, deletedAfterFailure), status.Failed, false},
 	} {
 		got := offlineRunner(updateOf()).rollout.failedJobAdvice([]*wait.Target{unreadyTarget(c.change, c.state)})
@@ -97,9 +99,13 @@ func TestWhenAnErrorNamesAHookThatHasNotStarted(t *testing.T) {
 		"that Job joins a wave":                {workload, stepOf(schedule.Write, after), true},
 		"it has run, and is only deleted":      {workload, stepOf(schedule.EndEvent, after), false},
 		"the later Job is no hook":             {workload, stepOf(schedule.Write, testchange.Of(decide.Create, migration)), false},
-		"the later hook runs no pod":           {workload, stepOf(schedule.RunHook, testchange.Of(decide.Create, settings, testchange.RunsAt("post-install"))), false},
-		"another hook is what is unready":      {testchange.Of(decide.Create, web, testchange.Hook), stepOf(schedule.RunHook, after), false},
-		"a CRD is, which is always awaited":    {testchange.Of(decide.Create, databaseCRD), stepOf(schedule.RunHook, after), false},
+		"the later hook runs no pod": {
+			workload, stepOf(schedule.RunHook, testchange.Of(decide.Create, settings, testchange.RunsAt("post-install"))), false,
+		},
+		"another hook is what is unready": {
+			testchange.Of(decide.Create, web, testchange.Hook), stepOf(schedule.RunHook, after), false,
+		},
+		"a CRD is, which is always awaited": {testchange.Of(decide.Create, databaseCRD), stepOf(schedule.RunHook, after), false},
 	} {
 		r := offlineRunner(updateOf()).rollout
 		r.remainingSteps = []schedule.Step{c.later}

@@ -41,7 +41,9 @@ func TestWhichVersionOfKubernetesTheHooksGoOnSeeing(t *testing.T) {
 		"a new revision has that of the cluster": {func(*runner) {}, ""},
 		"a rollback keeps the prior one":         {func(r *runner) { r.rolledBack = &restore.Outcome{} }, "v1.33"},
 		"so does a suspended component":          {func(r *runner) { r.plan.Suspended = true }, "v1.33"},
-		"and a record with the prior manifests":  {func(r *runner) { r.ledger.Record().ManifestDigests = map[string]string{web: "prior"} }, "v1.33"},
+		"and a record with the prior manifests": {
+			func(r *runner) { r.ledger.Record().ManifestDigests = map[string]string{web: "prior"} }, "v1.33",
+		},
 		"a suspended create has no prior one": {
 			func(r *runner) {
 				r.plan.Suspended = true

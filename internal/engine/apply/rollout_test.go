@@ -32,7 +32,9 @@ func TestWhatFollowsTheWriteOfAnObject(t *testing.T) {
 		"in a stop, an unchanged one that lacks pods": {change: testchange.Of(decide.Keep, web), stopped: true, want: neither},
 		"in a stop, an unchanged ready one":           {change: testchange.Of(decide.Keep, settings), stopped: true, want: ready},
 		"in a stop, a written one":                    {change: testchange.Of(decide.Update, web), stopped: true, want: ready},
-		"in a stop, a hook that has started before":   {change: testchange.Of(decide.Keep, web, testchange.Hook), stopped: true, want: ready},
+		"in a stop, a hook that has started before": {
+			change: testchange.Of(decide.Keep, web, testchange.Hook), stopped: true, want: ready,
+		},
 	} {
 		p := updateOf(c.change)
 		p.Preview.Component.Wait = c.wait

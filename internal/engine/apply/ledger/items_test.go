@@ -54,8 +54,12 @@ func TestWhatTheLedgerKeepsOfAnAppliedObject(t *testing.T) {
 		},
 		"one that others provide":   {testchange.Of(decide.Await, settingsKey), kept{Phase: record.ItemReady}},
 		"one that they have yet to": {testchange.Of(decide.Await, settingsKey, testchange.Absent), kept{Phase: record.ItemReady}},
-		"a patched one":             {testchange.Of(decide.Patch, settingsKey, testchange.Patched), kept{Compared: true, Phase: record.Updating}},
-		"a purged one":              {testchange.Of(decide.Keep, settingsKey, testchange.Absent), kept{Unwritten: true, Phase: record.Completed}},
+		"a patched one": {
+			testchange.Of(decide.Patch, settingsKey, testchange.Patched), kept{Compared: true, Phase: record.Updating},
+		},
+		"a purged one": {
+			testchange.Of(decide.Keep, settingsKey, testchange.Absent), kept{Unwritten: true, Phase: record.Completed},
+		},
 		"one that a stopped component cannot read": {
 			testchange.Of(decide.Keep, settingsKey, testchange.Unreadable), kept{Unwritten: true, Phase: record.ItemReady},
 		},
@@ -132,11 +136,15 @@ func TestTheEntryOfAReadyObject(t *testing.T) {
 		change *decide.Change
 		want   string
 	}{
-		"an ordinary one":                           {testchange.Of(decide.Create, settingsKey), "Ready new"},
-		"one that is written once":                  {testchange.Of(decide.Create, settingsKey, testchange.Once), "Ready " + record.CreateOnceDigest},
-		"an install hook, which may have to repeat": {testchange.Of(decide.Create, settingsKey, testchange.Once, testchange.Hook), "Ready new"},
-		"a hook with its name says nothing":         {testchange.Of(decide.Create, settingsKey, testchange.SharesID), "Creating new"},
-		"nor does an awaited object":                {testchange.Of(decide.Await, "Secret/n/theirs"), "Creating new"},
+		"an ordinary one": {testchange.Of(decide.Create, settingsKey), "Ready new"},
+		"one that is written once": {
+			testchange.Of(decide.Create, settingsKey, testchange.Once), "Ready " + record.CreateOnceDigest,
+		},
+		"an install hook, which may have to repeat": {
+			testchange.Of(decide.Create, settingsKey, testchange.Once, testchange.Hook), "Ready new",
+		},
+		"a hook with its name says nothing": {testchange.Of(decide.Create, settingsKey, testchange.SharesID), "Creating new"},
+		"nor does an awaited object":        {testchange.Of(decide.Await, "Secret/n/theirs"), "Creating new"},
 	} {
 		l := ledgerWith(record.Item{Digest: "new", Phase: record.Creating})
 		l.Ready(c.change)

@@ -74,10 +74,12 @@ func TestWhenAnyFieldMayHaveASecret(t *testing.T) {
 		vary func(*plan.Plan)
 		want bool
 	}{
-		"not with plain inputs":            {func(*plan.Plan) {}, false},
-		"with a password among the values": {func(p *plan.Plan) { p.Preview.Inputs.Values = map[string]any{"password": "heron-7-lake"} }, true},
-		"with decrypted files":             {func(p *plan.Plan) { p.Preview.Component.Decryption = &component.Decryption{} }, true},
-		"with a template's lookup":         {func(p *plan.Plan) { p.Preview.Desired.Rendered.LookedUp = true }, true},
+		"not with plain inputs": {func(*plan.Plan) {}, false},
+		"with a password among the values": {
+			func(p *plan.Plan) { p.Preview.Inputs.Values = map[string]any{"password": "heron-7-lake"} }, true,
+		},
+		"with decrypted files":     {func(p *plan.Plan) { p.Preview.Component.Decryption = &component.Decryption{} }, true},
+		"with a template's lookup": {func(p *plan.Plan) { p.Preview.Desired.Rendered.LookedUp = true }, true},
 	} {
 		p := planFor(nil, nil)
 		p.Preview.Inputs = &inputs.Set{}
@@ -142,10 +144,14 @@ func TestWhatAPlannedEntrySaysAboutTheLiveObject(t *testing.T) {
 		change              *decide.Change
 		isNewer, wasAdopted bool
 	}{
-		"an ordinary update":                 {change: testchange.Of(decide.Update, settingsKey, recorded(record.Traits{}))},
-		"this plan finds a newer CRD":        {change: testchange.Of(decide.Update, settingsKey, findsNewer), isNewer: true},
-		"an earlier plan has found one":      {change: testchange.Of(decide.Keep, settingsKey, recorded(record.Traits{LiveIsNewer: true})), isNewer: true},
-		"an adopted object cannot be read":   {change: testchange.Of(decide.Keep, settingsKey, adopted, testchange.Unreadable), wasAdopted: true},
+		"an ordinary update":          {change: testchange.Of(decide.Update, settingsKey, recorded(record.Traits{}))},
+		"this plan finds a newer CRD": {change: testchange.Of(decide.Update, settingsKey, findsNewer), isNewer: true},
+		"an earlier plan has found one": {
+			change: testchange.Of(decide.Keep, settingsKey, recorded(record.Traits{LiveIsNewer: true})), isNewer: true,
+		},
+		"an adopted object cannot be read": {
+			change: testchange.Of(decide.Keep, settingsKey, adopted, testchange.Unreadable), wasAdopted: true,
+		},
 		"a new object cannot be read":        {change: testchange.Of(decide.Create, settingsKey, testchange.Unreadable)},
 		"an adopted object is created again": {change: testchange.Of(decide.Create, settingsKey, adopted)},
 	} {

@@ -58,9 +58,11 @@ func TestWhatABackupCopies(t *testing.T) {
 		unresolved, hasEntry  bool
 		needsBackup, isCopied bool
 	}{
-		"a changed object":                   {change: testchange.Of(decide.Update, login), needsBackup: true, isCopied: true},
-		"no unchanged one":                   {change: testchange.Of(decide.Keep, login)},
-		"unless a hook writes it":            {change: testchange.Of(decide.Keep, login, testchange.Rerun), needsBackup: true, isCopied: true},
+		"a changed object": {change: testchange.Of(decide.Update, login), needsBackup: true, isCopied: true},
+		"no unchanged one": {change: testchange.Of(decide.Keep, login)},
+		"unless a hook writes it": {
+			change: testchange.Of(decide.Keep, login, testchange.Rerun), needsBackup: true, isCopied: true,
+		},
 		"no Secret of others with if-absent": {change: testchange.Of(decide.Await, login, testchange.IfAbsent)},
 		"of a patched one, only the patch":   {change: testchange.Of(decide.Patch, login, testchange.Patched), needsBackup: true},
 		"an unreadable one only later":       {change: testchange.Of(decide.Update, database, testchange.Unreadable), needsBackup: true},

@@ -15,13 +15,15 @@ func TestWhichPodsCountAsNewWithoutAList(t *testing.T) {
 		change *decide.Change
 		want   int
 	}{
-		"a created Pod":                                {testchange.Of(decide.Create, pod, testchange.Live()), 1},
-		"no updated one, whose status may lag":         {testchange.Of(decide.Update, pod), 0},
-		"none that cannot be decoded":                  {testchange.Of(decide.Create, pod, testchange.Live("spec: text")), 0},
-		"none that is gone":                            {testchange.Of(decide.Create, pod), 0},
-		"none of others":                               {testchange.Of(decide.Await, pod), 0},
-		"none that is only patched":                    {testchange.Of(decide.Patch, pod, testchange.Patched), 0},
-		"none of a custom resource":                    {testchange.Of(decide.Update, database, testchange.Live("status: {updatedReplicas: 1}")), 0},
+		"a created Pod":                        {testchange.Of(decide.Create, pod, testchange.Live()), 1},
+		"no updated one, whose status may lag": {testchange.Of(decide.Update, pod), 0},
+		"none that cannot be decoded":          {testchange.Of(decide.Create, pod, testchange.Live("spec: text")), 0},
+		"none that is gone":                    {testchange.Of(decide.Create, pod), 0},
+		"none of others":                       {testchange.Of(decide.Await, pod), 0},
+		"none that is only patched":            {testchange.Of(decide.Patch, pod, testchange.Patched), 0},
+		"none of a custom resource": {
+			testchange.Of(decide.Update, database, testchange.Live("status: {updatedReplicas: 1}")), 0,
+		},
 		"none before the controller has seen the spec": {testchange.Of(decide.Update, db, testchange.Live("metadata: {generation: 2}")), 0},
 	} {
 		if got := newPods(t.Context(), offlineWaiter().Access, targetOf(c.change)); len(got) != c.want {

@@ -55,13 +55,15 @@ func TestStuckPods(t *testing.T) {
 		changes []change
 		want    bool
 	}{
-		"a correction supersedes the revision":       {nil, true},
-		"a rollback supersedes it":                   {[]change{rolledBack}, true},
-		"the pod runs, but is not ready":             {[]change{runs}, true},
-		"the pod is ready":                           {[]change{ready}, false},
-		"the pod is terminating":                     {[]change{terminating}, false},
-		"the controller has not seen the write":      {[]change{unobserved}, false},
-		"the StatefulSet is being deleted":           {[]change{func(s *statefulSet, _ *corev1.Pod) { s.DeletionTimestamp = &metav1.Time{} }}, false},
+		"a correction supersedes the revision":  {nil, true},
+		"a rollback supersedes it":              {[]change{rolledBack}, true},
+		"the pod runs, but is not ready":        {[]change{runs}, true},
+		"the pod is ready":                      {[]change{ready}, false},
+		"the pod is terminating":                {[]change{terminating}, false},
+		"the controller has not seen the write": {[]change{unobserved}, false},
+		"the StatefulSet is being deleted": {
+			[]change{func(s *statefulSet, _ *corev1.Pod) { s.DeletionTimestamp = &metav1.Time{} }}, false,
+		},
 		"the status counts all pods as ready":        {[]change{func(s *statefulSet, _ *corev1.Pod) { s.Status.ReadyReplicas = 3 }}, false},
 		"the pod's name has no ordinal":              {[]change{func(_ *statefulSet, p *corev1.Pod) { p.Name = "db-debug" }}, false},
 		"a rolling update has no partition":          {[]change{unpartitioned}, true},

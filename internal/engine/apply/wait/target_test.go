@@ -36,8 +36,10 @@ func TestWhichHooksTheNextOneWaitsFor(t *testing.T) {
 		hook *decide.Change
 		want bool
 	}{
-		"a Job":                       {testchange.Of(decide.Create, migration), true},
-		"a CRD":                       {testchange.Of(decide.Create, "CustomResourceDefinition.apiextensions.k8s.io/dbs.example.org"), true},
+		"a Job": {testchange.Of(decide.Create, migration), true},
+		"a CRD": {
+			testchange.Of(decide.Create, "CustomResourceDefinition.apiextensions.k8s.io/dbs.example.org"), true,
+		},
 		"no Deployment, as with Helm": {testchange.Of(decide.Create, web), false},
 		"unless it has ready-when":    {testchange.Of(decide.Create, web, readyWhen), true},
 	} {

@@ -61,7 +61,9 @@ func TestWhichObjectsBringAWebhook(t *testing.T) {
 		change *decide.Change
 		want   bool
 	}{
-		"a webhook configuration":              {testchange.Of(decide.Create, "ValidatingWebhookConfiguration.admissionregistration.k8s.io/v"), true},
+		"a webhook configuration": {
+			testchange.Of(decide.Create, "ValidatingWebhookConfiguration.admissionregistration.k8s.io/v"), true,
+		},
 		"a CRD with a conversion":              {testchange.Of(decide.Create, databaseCRD, converts), true},
 		"no other CRD":                         {testchange.Of(decide.Create, databaseCRD), false},
 		"no custom resource with such a field": {testchange.Of(decide.Create, database, converts), false},

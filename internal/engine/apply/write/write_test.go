@@ -41,9 +41,11 @@ func TestWhichAwaitedObjectsTheComponentCreates(t *testing.T) {
 		change *decide.Change
 		want   bool
 	}{
-		"with if-absent, one that has gone since the plan": {testchange.Of(decide.Await, web, testchange.IfAbsent, testchange.Absent), true},
-		"none that still exists":                           {testchange.Of(decide.Await, web, testchange.IfAbsent), false},
-		"none that only others may create":                 {testchange.Of(decide.Await, web, testchange.Absent), false},
+		"with if-absent, one that has gone since the plan": {
+			testchange.Of(decide.Await, web, testchange.IfAbsent, testchange.Absent), true,
+		},
+		"none that still exists":           {testchange.Of(decide.Await, web, testchange.IfAbsent), false},
+		"none that only others may create": {testchange.Of(decide.Await, web, testchange.Absent), false},
 	} {
 		if got := createsInsteadOfWaiting(c.change); got != c.want {
 			t.Errorf("%s: got %t", name, got)
@@ -79,9 +81,11 @@ func TestWhichRefusedUpdatesDeleteTheirObject(t *testing.T) {
 		err    error
 		want   bool
 	}{
-		"none by default":                       {testchange.Of(decide.Update, web), testinput.ErrImmutable, false},
-		"one with recreate-if-immutable":        {testchange.Of(decide.Update, web, ifImmutable), testinput.ErrImmutable, true},
-		"one whose recreation the plan shows":   {testchange.Of(decide.Update, web, (*decide.Change).RecreateImmutable), testinput.ErrImmutable, true},
+		"none by default":                {testchange.Of(decide.Update, web), testinput.ErrImmutable, false},
+		"one with recreate-if-immutable": {testchange.Of(decide.Update, web, ifImmutable), testinput.ErrImmutable, true},
+		"one whose recreation the plan shows": {
+			testchange.Of(decide.Update, web, (*decide.Change).RecreateImmutable), testinput.ErrImmutable, true,
+		},
 		"none that a webhook denies":            {testchange.Of(decide.Update, web, ifImmutable), testinput.ErrDenied, false},
 		"no adoption, whatever its policy says": {testchange.Of(decide.Adopt, web, ifImmutable), testinput.ErrImmutable, false},
 	} {

@@ -25,7 +25,9 @@ func TestWhichObstaclesFailAPlan(t *testing.T) {
 	}{
 		"the run may still remove an object of others": {scan: blocked},
 		"it cannot remove one that is still rendered":  {scan: blocked, changes: changeList{testchange.Of(decide.Keep, login)}, want: true},
-		"nor one that the component orphans":           {scan: blocked, removals: removalList{orphaningOf(login, record.Traits{})}, want: true},
+		"nor one that the component orphans": {
+			scan: blocked, removals: removalList{orphaningOf(login, record.Traits{})}, want: true,
+		},
 		"the owner of an awaited object may remove it": {scan: blocked, changes: changeList{testchange.Of(decide.Await, login)}},
 		"the component goes on in another namespace":   {scan: blocked, changes: changeList{testchange.Of(decide.Keep, operator)}},
 		"its own object is gone, and nothing blocks":   {scan: listed, removals: removalList{orphaningOf(login, record.Traits{})}},

@@ -18,9 +18,11 @@ func TestWhichObjectsMayHaveLostTheirLabel(t *testing.T) {
 		want    bool
 	}{
 		"one that its label does not find": {removal: deletionOf(login), want: true},
-		"none that has its label":          {removal: deletionOf(login), live: observe.LiveObjects{testinput.ID(login): testinput.Object(login)}},
-		"none that stays anyway":           {removal: orphaningOf(login, record.Traits{})},
-		"none that was purged":             {removal: purged},
+		"none that has its label": {
+			removal: deletionOf(login), live: observe.LiveObjects{testinput.ID(login): testinput.Object(login)},
+		},
+		"none that stays anyway": {removal: orphaningOf(login, record.Traits{})},
+		"none that was purged":   {removal: purged},
 	} {
 		if got := mayBeRelabelled(c.removal, c.live); got != c.want {
 			t.Errorf("%s: got %t", name, got)

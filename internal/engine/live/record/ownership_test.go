@@ -71,10 +71,12 @@ func TestTheLastWriteOfTheProvider(t *testing.T) {
 		writes writes
 		want   time.Time
 	}{
-		"it has never written the object":   {writes{wrote("helm", 10, someData)}, time.Time{}},
-		"a controller has written later":    {writes{wrote(provider, 10, someData), wrote("operator", 20, someData)}, time.Unix(10, 0)},
-		"it has an apply and a patch":       {writes{wrote(provider, 20, someData), wrote(provider, 10, someData)}, time.Unix(20, 0)},
-		"one of its entries lacks the time": {writes{wrote(provider, 10, someData), testinput.Applied(provider, someData)}, time.Unix(10, 0)},
+		"it has never written the object": {writes{wrote("helm", 10, someData)}, time.Time{}},
+		"a controller has written later":  {writes{wrote(provider, 10, someData), wrote("operator", 20, someData)}, time.Unix(10, 0)},
+		"it has an apply and a patch":     {writes{wrote(provider, 20, someData), wrote(provider, 10, someData)}, time.Unix(20, 0)},
+		"one of its entries lacks the time": {
+			writes{wrote(provider, 10, someData), testinput.Applied(provider, someData)}, time.Unix(10, 0),
+		},
 	} {
 		if got := LastWrite(session.New(session.Options{}), secretAfter(c.writes)); !got.Equal(c.want) {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)

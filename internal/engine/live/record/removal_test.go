@@ -70,8 +70,10 @@ func TestThePolicyThatADestroyTakesFromTheState(t *testing.T) {
 		traits        Traits
 		inState, want component.DeletePolicy
 	}{
-		"Orphan is newer than the record":         {Traits{DeletePolicy: deleted}, orphaned, orphaned},
-		"so is a policy that keeps in a destroy":  {Traits{DeletePolicy: deleted}, component.DeleteOrphanOnDelete, component.DeleteOrphanOnDelete},
+		"Orphan is newer than the record": {Traits{DeletePolicy: deleted}, orphaned, orphaned},
+		"so is a policy that keeps in a destroy": {
+			Traits{DeletePolicy: deleted}, component.DeleteOrphanOnDelete, component.DeleteOrphanOnDelete,
+		},
 		"Delete does not override the last apply": {Traits{DeletePolicy: orphaned}, deleted, orphaned},
 		"the object's annotation wins":            {Traits{DeletePolicy: deleted, DeleteExplicit: true}, orphaned, deleted},
 	} {

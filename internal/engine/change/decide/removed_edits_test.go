@@ -77,6 +77,10 @@ func TestRemovedEdits(t *testing.T) {
 			manifest(`{"env":[{"name":"A"}]}`)(w)
 			ignoring("/env/0/value")(w)
 		}, []string{member}},
+		"or by its index in the live object": {func(w *component.Want) {
+			manifest(`{"env":[{"name":"A"}]}`)(w)
+			ignoring("/env/1/value")(w)
+		}, []string{member}},
 		"copied edits stay":                 {manifest(`{"env":[{"name":"A","value":"1"}],"zones":["hunter2"]}`), nil},
 		"a part of an item is copied":       {manifest(`{"env":[{"name":"A"}],"zones":["other"]}`), []string{variable + "/value", member}},
 		"a null in the manifest is no copy": {manifest(`{"env":[{"name":"A","value":null}]}`), []string{variable + "/value", member}},

@@ -54,7 +54,7 @@ func (t *trial) checkConcisePlan(c *component) {
 		entries = c.allEntries // A replacement also deletes and creates the objects whose entries stay the same.
 	}
 	t.checkObjectList(c, entries)
-	if c.action != destroy && !c.unknown && !c.detailsUnknown {
+	if c.action != destroy && !c.unknown {
 		t.checkEffectsArePrinted(c, entries)
 		t.checkEffectsArePlanned(c, entries)
 	}
@@ -83,6 +83,11 @@ func (t *trial) checkObjectList(c *component, entries []entry) {
 
 // checkEffectsArePrinted checks that "details" names each object that is created, deleted, recreated or restarted.
 func (t *trial) checkEffectsArePrinted(c *component, entries []entry) {
+	exception := noException
+	if c.detailsUnknown {
+		exception = unknownHidesEffects
+	}
+
 	for _, e := range entries {
 		needed := slices.DeleteFunc(phrasesOf(e), func(phrase string) bool { return !neededPhrase.MatchString(phrase) })
 		if phrase := c.deletionPhrase(e); phrase != "" && !c.isDeleted() && t.cluster.Writes().on(e.id).have(Deletes) {
@@ -93,7 +98,7 @@ func (t *trial) checkEffectsArePrinted(c *component, entries []entry) {
 			// The line of a hook says that it is created, whether or not it has existed.
 			isHookRun := hookPhrase.MatchString(phrase) && slices.ContainsFunc(c.details.hooks, e.id.is)
 			if !isHookRun && !c.details.says(e.id, phrase) {
-				t.report(noException, "details does not say %q about %s", phrase, e.id)
+				t.report(exception, "details does not say %q about %s", phrase, e.id)
 			}
 		}
 	}

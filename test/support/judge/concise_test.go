@@ -116,7 +116,7 @@ func TestConciseReplacements(t *testing.T) {
 		"the create is omitted":     {more: endingList, finding: unprinted},
 		"the deletion is omitted":   {details: "KEY: to add", finding: "object_list does not name"},
 		"the list has no minus":     {more: "  object_list = [\n      \"KEY\",\n  ]\n" + hiddenEntries, details: "KEY: to add", finding: "object_list does not name"},
-		"the details are not known": {more: endingList + "\n+ details = (known after apply)"},
+		"the details are not known": {more: endingList + "\n+ details = (known after apply)", excused: unknownHidesEffects},
 	}
 	for name, s := range stories {
 		s.symbol, s.more = "-/+", cmp.Or(s.more, hiddenEntries)

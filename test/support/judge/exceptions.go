@@ -42,3 +42,8 @@ const (
 	editAfterRefresh   Exception = "An edit after the last refresh is not in the state."
 	onlyDryRunKnows    Exception = "Only a dry run shows what admission changes, and which of Helm's fields return as defaults."
 )
+
+// unknownHidesEffects allows a concise plan to name fewer objects than the default form does.
+const (
+	unknownHidesEffects Exception = "With `concise_plans`, an unknown `details` hides which objects are created or deleted, as in an update with unknown variables."
+)

@@ -21,7 +21,7 @@ const (
 	adoptedJobStays        Exception = "follows `adoption_policy`, and does not rerun an adopted Job"
 	deleteHooksUnlisted    Exception = "The plan of a deletion does not list them"
 	noneIsNotSet           Exception = "`(none)` means that the provider has not set the field."
-	unrecordedIsCreated    Exception = "If neither record nor state has an object's manifest, the plan lists it as `created`, without its changed fields."
+	unrecordedIsCreated    Exception = "If neither record nor state has an object's manifest, the plan lists it as new, without its changed fields."
 	replacementIsNew       Exception = "In a replacement, it describes the new component as if none of the old one's objects existed."
 	helmHasUnknownField    Exception = "In a takeover, the old side includes fields of Helm's manifest that the API server has dropped as unknown."
 	formerVersion          Exception = "If `apiVersion` changes, the old side has the fields of the former version."

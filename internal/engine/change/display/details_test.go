@@ -29,6 +29,15 @@ func TestDetails(t *testing.T) {
 			want: `
 ConfigMap/shop/settings: .data.LOG_LEVEL: "info" -> "debug"`,
 		},
+		"a value changes its type, or becomes null or empty": {
+			before: objects{"A/a": `{a: 5, b: "1"}`},
+			after:  objects{"A/a": `{a: "5", b: null, c: {}}`},
+			want: `
+A/a
+  .a: 5 -> "5"
+  .b: "1" -> null
+  .c: (none) -> {}`,
+		},
 		"several fields": {
 			before: objects{"Deployment.apps/shop/web": "{spec: {replicas: 2, containers: [{name: web, image: a, args: [-v, -x]}]}}"},
 			after:  objects{"Deployment.apps/shop/web": "{spec: {containers: [{name: web, image: b, args: [-v, -y, -x]}, {name: log, image: c}]}}"},

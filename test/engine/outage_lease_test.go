@@ -2,6 +2,8 @@ package engine_test
 
 import (
 	"context"
+	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -117,4 +119,23 @@ func TestARenewedLeaseSaysSinceWhenItIsHeld(t *testing.T) {
 	renewed := r.field(id, "spec.renewTime")
 	r.eventually("the Lease is renewed", func() bool { return r.field(id, "spec.renewTime") != renewed })
 	r.compare(acquired, r.field(id, "spec.acquireTime"))
+}
+
+// Terraform applies an empty plan if only an argument such as ready_timeout has changed.
+func TestAnEmptyPlanTakesTheLeaseOnlyForAWrite(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", annotatedMap("x", "", "old"))
+	s.mustApply()
+	takesLease := func(q request) bool { return q.method == http.MethodPost && strings.HasSuffix(q.path, "/leases") }
+
+	s.wire.clear()
+	s.mustApply()
+	s.compare(0, len(s.wire.all(takesLease)))
+
+	s.edit("ConfigMap/x", `{"data": {"k": "by-hand"}}`)
+	s.write(annotatedMap("x", "", "by-hand"))
+	s.unannounced = []string{s.place("ConfigMap/NAMESPACE/x")} // The value becomes ours.
+	s.wantNothingToDo()
+	s.mustApply()
+	s.compare(1, len(s.wire.all(takesLease)))
 }

@@ -285,7 +285,7 @@ func (h *removalHistory) savePlan() (said string, run func(context.Context) erro
 	planned, warnings := h.engine.PlanDelete(h.Context(), h.identity(), prior)
 	request := engine.Deletion{Identity: h.identity(), Prior: prior, Timeout: patience, Approved: throughJSON(h.rig, planned)}
 	return asPrinted(warnings), func(ctx context.Context) error {
-		_, _, err := h.engine.Delete(ctx, request)
+		_, err := h.deleteInOrder(ctx, request)
 		return err
 	}, nil
 }
@@ -301,8 +301,7 @@ func (h *removalHistory) savePrune() (said string, run func(context.Context) err
 		if err != nil {
 			return err
 		}
-		result, err := h.engine.Apply(ctx, again, approved.Preview.Planned.Objects)
-		h.wantNoBug(err)
+		result, err := h.applyInOrder(ctx, again, approved.Preview.Planned.Objects)
 		if result.Started {
 			h.prior = &record.Prior{State: result.State, Private: stored(h.T, result.Private)}
 		}

@@ -651,10 +651,10 @@ func (h *history) destroy(m *member) {
 	h.note("%s is destroyed", m.component.Name)
 	nothing := &intent{member: m}
 	goes := h.leaving(nothing, nil)
-	e, deletion := m.engine, engine.Deletion{Identity: m.identity(), Prior: *m.prior, Timeout: patience, Approved: m.planDelete()}
+	deletion := engine.Deletion{Identity: m.identity(), Prior: *m.prior, Timeout: patience, Approved: m.planDelete()}
 	data := m.watchData(nil)
 	died := h.dies(func(ctx context.Context) error {
-		_, _, err := e.Delete(ctx, deletion)
+		_, err := m.deleteInOrder(ctx, deletion)
 		return err
 	})
 	data.ExpectNamedLosses(h.T, m.approvedDeletion)

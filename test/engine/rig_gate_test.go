@@ -86,6 +86,7 @@ func (g *faultyGate) engine(r *rig) *engine.Engine {
 	r.Helper()
 	return r.newEngine(engine.Options{}, func(config *rest.Config) {
 		*config = rest.Config{Host: g.server.URL, UserAgent: config.UserAgent, QPS: -1, WarningHandler: rest.NoWarnings{},
+			WrapTransport: config.WrapTransport,
 			TLSClientConfig: rest.TLSClientConfig{
 				CAData: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: g.server.Certificate().Raw}),
 			}}

@@ -101,6 +101,20 @@ func TestOtherCredentialsComeBeforeExec(t *testing.T) {
 	}
 }
 
+// client-go reads the file again during a run, but only if it gets the path.
+func TestATokenFileIsPassedOnByItsPath(t *testing.T) {
+	token := write(t, "token", "first")
+	kubeconfig := strings.Replace(testKubeconfig, "token: file-token", "tokenFile: '"+token+"'", 1)
+
+	config, err := Config{ConfigPaths: []string{write(t, "kubeconfig", kubeconfig)}}.REST()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if config.BearerTokenFile != token {
+		t.Errorf("the token's file is %q, want %q", config.BearerTokenFile, token)
+	}
+}
+
 func TestREST(t *testing.T) {
 	certificate, key := keyPair(t)
 	file := write(t, "kubeconfig", testKubeconfig)

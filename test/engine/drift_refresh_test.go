@@ -250,3 +250,18 @@ func TestAVariableThatIsThereTwiceIsShownTwice(t *testing.T) {
 	}
 	s.mustApply()
 }
+
+func TestAnEditThatTheManifestCopiesCausesNoApply(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", twoMaps)
+	s.mustApply()
+
+	s.edit("ConfigMap/one", `{"data": {"k": "2"}}`)
+	copied := strings.Replace(twoMaps, `"1"`, `"2"`, 1)
+	s.write(copied)
+	s.wantNothingToDo()
+
+	s.write(strings.Replace(copied, `"1"`, `"3"`, 1))
+	s.wantSays(s.mustPlan().Preview.Planned.Changes[s.place("ConfigMap/NAMESPACE/one")], "applied again")
+	s.mustApply()
+}

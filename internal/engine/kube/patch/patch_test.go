@@ -75,6 +75,21 @@ func TestPatchesAreTakenBack(t *testing.T) {
 	}
 }
 
+func TestTheValueOfAResetFieldBecomesTheFormerOne(t *testing.T) {
+	live := &unstructured.Unstructured{Object: parse(t, "{apiVersion: v1, metadata: {uid: u}, spec: {a: first}}")}
+	undo := write(t, live, nil, "{spec: {a: ours}}")
+
+	// Another tool sets the field, which takes it from the manager of the patch.
+	live.Object["spec"] = map[string]any{"a": "second"}
+	live.SetManagedFields(nil)
+
+	undo = write(t, live, undo, "{spec: {a: ours}}")
+	write(t, live, undo, "")
+	if diff := cmp.Diff(parse(t, "{a: second}"), live.Object["spec"]); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestThePatchIsReadFromItsObject(t *testing.T) {
 	const stored = `{"uid":"u","fields":[{"path":["f:spec","f:size"]}, {"path":["f:spec","f:taken"]}, {"path":["f:spec","f:omitted"]},
 {"path":["f:spec","f:map","f:gone"],"removes":true}, {"path":["f:spec","f:back"],"removes":true},

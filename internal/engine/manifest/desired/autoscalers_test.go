@@ -33,6 +33,7 @@ func TestWhoseReplicasAnAutoscalerOwns(t *testing.T) {
 		"another namespace":               {web, hpa("namespace: other", toWeb), false},
 		"an autoscaler that must be gone": {web, hpa("annotations: {terraform-provider-component/reconcile-policy: absent}", toWeb), false},
 		"an autoscaler that is purged":    {web, hpa("annotations: {terraform-provider-component/purge-order: '0'}", toWeb), false},
+		"an autoscaler of somebody else":  {web, hpa("annotations: {terraform-provider-component/reconcile-policy: never}", toWeb), false},
 		"no replicas": {
 			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 0}}", hpa("", toWeb), false,
 		},

@@ -5,26 +5,6 @@ import (
 	"testing"
 )
 
-const repeatedPasswords = `
--- manifests/app.yaml --
-apiVersion: v1
-kind: Secret
-metadata: {name: login}
-stringData:
-  user: orders
-  password: hunter2-one
-  more.yaml: "labels: [component]\ntoken: hunter2-inner\n"
----
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: settings}
-data:
-  user: orders
-  url: "postgres://orders:hunter2-one@db"
-  header: "Bearer hunter2-inner"
-  start.sh: "login hunter2-one\nshop migrate\n"
-`
-
 // What looks like a secret in a Secret is hidden in the objects beside it, and the words around it are not.
 func TestAccOwnSecretsAreHidden(t *testing.T) {
 	s := newStory(t, "own")

@@ -199,17 +199,3 @@ func TestAccConciseReportHidesOwnSecrets(t *testing.T) {
 	s.expectSays(updated, `"edited"`, ".data.url")
 	s.expectOmits(created+updated, "hunter2")
 }
-
-// reportOfBothForms returns the report about the next plan. It fails if concise_plans changes that report.
-func (s *story) reportOfBothForms(format string) string {
-	s.Helper()
-	s.concisePlans(true)
-	concise := s.reportOfPlan(format)
-	s.expectSays(string(contentOf(s.path, "plan.json")), `"provider_data":{"changes":`)
-
-	s.concisePlans(false)
-	if diff := cmp.Diff(strings.Split(s.reportOfPlan(format), "\n"), strings.Split(concise, "\n")); diff != "" {
-		s.Errorf("the report (-default +concise):\n%s", diff)
-	}
-	return concise
-}

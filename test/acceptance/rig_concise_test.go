@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -113,4 +114,18 @@ func (s *story) expectStored(name string, want storedForm) {
 	if diff := cmp.Diff(want, storedForm{Plain: got.lastApply, ProviderData: got.ProviderData}); diff != "" {
 		s.Errorf("the state of component.%s (-want +got):\n%s", name, diff)
 	}
+}
+
+// reportOfBothForms returns the report about the next plan. It fails if concise_plans changes that report.
+func (s *story) reportOfBothForms(format string) string {
+	s.Helper()
+	s.concisePlans(true)
+	concise := s.reportOfPlan(format)
+	s.expectSays(string(contentOf(s.path, "plan.json")), `"provider_data":{"changes":`)
+
+	s.concisePlans(false)
+	if diff := cmp.Diff(strings.Split(s.reportOfPlan(format), "\n"), strings.Split(concise, "\n")); diff != "" {
+		s.Errorf("the report (-default +concise):\n%s", diff)
+	}
+	return concise
 }

@@ -9,16 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-const (
-	scaledWeb     = "Deployment.apps/web"
-	leavingScaler = "HorizontalPodAutoscaler.autoscaling/web"
-)
-
-// autoscalerAt returns an autoscaler that needs no metrics, because it allows only one number of replicas.
-func autoscalerAt(kind, name, replicas string) string {
-	return strings.NewReplacer("kind: Deployment, name: web", "kind: "+kind+", name: "+name,
-		"minReplicas: 1, maxReplicas: 9", "minReplicas: "+replicas+", maxReplicas: "+replicas).Replace(webAutoscaler)
-}
+const leavingScaler = "HorizontalPodAutoscaler.autoscaling/web"
 
 func deletesAutoscaler(q request) bool {
 	return q.method == http.MethodDelete && writesTo("horizontalpodautoscalers/web")(q)

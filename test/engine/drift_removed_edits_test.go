@@ -12,10 +12,9 @@ import (
 )
 
 const (
-	editsRemoved  = "Manual edits removed"
-	hotfixedWeb   = "Deployment.apps/web"
-	hotfixedKey   = "Deployment.apps/NAMESPACE/web"
-	restartByHand = `{"spec": {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "now"}}}}}`
+	editsRemoved = "Manual edits removed"
+	hotfixedWeb  = "Deployment.apps/web"
+	hotfixedKey  = "Deployment.apps/NAMESPACE/web"
 )
 
 // webWithReplicas is [webByHand] with a number of pods.

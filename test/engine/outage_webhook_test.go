@@ -8,29 +8,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 )
-
-// silenceWebhook installs a webhook that does not answer for an operation on a resource, and returns its manifest.
-func (r *rig) silenceWebhook(operation, resource string) string {
-	r.Helper()
-	manifest := strings.Replace(deadWebhook, "[configmaps]}",
-		`[podtemplates]}, {apiGroups: ["*"], apiVersions: [v1], operations: [`+operation+"], resources: ["+resource+"]}", 1)
-	r.create(manifest)
-	r.awaitWebhook(true)
-	return manifest
-}
-
-// awaitWebhook waits until the API server has noticed that the webhook of [rig.silenceWebhook] exists, or is gone.
-func (r *rig) awaitWebhook(exists bool) {
-	r.Helper()
-	probe := r.parse(`{apiVersion: v1, kind: PodTemplate, metadata: {name: probe, namespace: NAMESPACE},
-  template: {spec: {containers: [{name: x, image: x}]}}}`)[0]
-	r.eventually("the API server knows its webhooks", func() bool {
-		_, err := r.others.Create(r.Context(), r.typeOf(probe), probe, cluster.DryRun)
-		return exists == (cluster.ReasonOf(err) == cluster.Webhook)
-	})
-}
 
 func TestTheProvidersOwnObjectsOutlastTheOutageOfAWebhook(t *testing.T) {
 	t.Parallel()

@@ -26,7 +26,7 @@ var (
 		field.ErrorList{field.Invalid(field.NewPath("spec", "selector"), "", "field is immutable")})
 )
 
-// Refusal returns the answer of RBAC to a user who may not patch a resource in a namespace.
+// Refusal returns the answer of RBAC to a user without permission to patch a resource in a namespace.
 func Refusal(user string, resource schema.GroupResource, namespace string) error {
 	words := fmt.Sprintf("User %q cannot patch resource %q in API group %q in the namespace %q",
 		user, resource.Resource, resource.Group, namespace)

@@ -42,6 +42,7 @@ func TestRequirementsOfPods(t *testing.T) {
 			pod: reads + ", initContainers: [{name: i, env: [{name: SECRET, value: db-login}]}]", beside: role + "verbs: [create]}]}", values: chosen,
 		},
 		"a Secret in the environment": {pod: reads, want: secret},
+		"a RuntimeClass":              {pod: "runtimeClassName: sandbox", want: "RuntimeClass.node.k8s.io/sandbox"},
 		"an optional Secret":          {pod: "containers: [{name: c, envFrom: [{secretRef: {name: s, optional: true}}]}]"},
 		"a Secret for pulling":        {pod: "imagePullSecrets: [{name: s}]"},
 		"a projected volume":          {pod: mounts + "volumes: [{name: v, projected: {sources: [{configMap: {name: m}}]}}]", want: "ConfigMap/n/m"},

@@ -10,7 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// orderViolations returns an error for each annotated order that cannot work (rules-plans.md, "Refusals"). An object
+// orderViolations returns an error for each annotated order that cannot work. An object
 // cannot be applied before its Namespace, CRD or APIService, nor be deleted after it. These three are cascade
 // roots: deleting one takes other objects along.
 func orderViolations(wants []*component.Want, prefix string) []error {

@@ -54,6 +54,23 @@ func TestALeavingAutoscalerOfKubernetes(t *testing.T) {
 	}
 }
 
+func TestAWorkloadThatOthersHaveReplacedKeepsItsReplicas(t *testing.T) {
+	t.Parallel()
+	own := workload("Deployment", "web", "replicas: 1,")
+	s := newRig(t).story("c", own+autoscalerAt("Deployment", "web", "1"))
+	s.mustApply()
+
+	s.write(own)
+	s.unannounced = []string{s.place("Deployment.apps/NAMESPACE/web")} // The planned update finds its workload gone.
+	s.wire.onceBefore(deletesAutoscaler, func() {
+		s.remove(scaledWeb)
+		s.create(workload("Deployment", "web", "replicas: 0,"))
+	})
+	_, err := s.apply()
+	s.must(err)
+	s.wantFields(map[string]any{scaledWeb + " spec.replicas": int64(0)})
+}
+
 func TestALeavingAutoscalerReturnsTheField(t *testing.T) {
 	t.Parallel()
 	for _, policy := range []component.UpdatePolicy{component.UpdateSSAOverride, component.UpdateSSAMerge, component.UpdateReplace} {

@@ -35,5 +35,5 @@ func (r *rollout) readAndDecide(ctx context.Context, changes []*decide.Change) e
 
 // leavesUnread reports whether an object is an unchanged one of a stopped component. Its type may need the stopped pods.
 func (r *rollout) leavesUnread(change *decide.Change) bool {
-	return r.component.Stopped && (change.Action() == decide.Keep || change.Action() == decide.Await)
+	return r.component.Stopped && change.NeedsNoWrite()
 }

@@ -28,14 +28,6 @@ func TestWhichObjectsAreReadAgainBeforeTheirWrite(t *testing.T) {
 	}
 }
 
-func TestWhichActionsSendNothing(t *testing.T) {
-	for action, want := range map[decide.Action]bool{decide.Keep: true, decide.Await: true, decide.Adopt: false, decide.Update: false} {
-		if got := needsNoWrite(testchange.Of(action, web)); got != want {
-			t.Errorf("%s: got %t", action, got)
-		}
-	}
-}
-
 func TestWhichAwaitedObjectsTheComponentCreates(t *testing.T) {
 	for name, c := range map[string]struct {
 		change *decide.Change

@@ -260,3 +260,11 @@ func TestSplitOffHookStep(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichActionsSendNothing(t *testing.T) {
+	for action, want := range map[Action]bool{Keep: true, Await: true, Adopt: false, Update: false} {
+		if got := Assuming(action, Change{}).NeedsNoWrite(); got != want {
+			t.Errorf("%s: got %t", action, got)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 // HasControllerFinalizer reports whether an object has a finalizer besides those of Kubernetes itself.
@@ -20,4 +21,9 @@ func HasControllerFinalizer(live metav1.Object) bool {
 var builtinFinalizers = []string{
 	metav1.FinalizerDeleteDependents, metav1.FinalizerOrphanDependents, "kubernetes.io", "batch.kubernetes.io", "service.kubernetes.io",
 	"customresourcecleanup.apiextensions.k8s.io",
+}
+
+// IsGoneOrTerminating reports whether a live object is nil, or is being deleted.
+func IsGoneOrTerminating(live *unstructured.Unstructured) bool {
+	return live == nil || live.GetDeletionTimestamp() != nil
 }

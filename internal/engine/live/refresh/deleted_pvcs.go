@@ -70,7 +70,7 @@ func (r *refresher) warnOfDeletedPVCs(ctx context.Context, live observe.LiveObje
 			found = live[item.ID]
 		}
 		switch {
-		case found != nil && isGone(found):
+		case found != nil && object.IsGoneOrTerminating(found):
 			// It still exists, but has a deletionTimestamp.
 			terminating[item.ID] = " " + item.Key + "   is being deleted"
 		case found == nil && wasRead && item.Phase != record.DeletionScheduled:

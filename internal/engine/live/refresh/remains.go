@@ -78,7 +78,7 @@ func (r *refresher) findUnshown(ctx context.Context, listed observe.LiveObjects)
 	r.remains.unshown = map[object.ID]bool{}
 	for _, item := range r.in.Record.Inventory {
 		// If a kind cannot be read now, as when its conversion webhook is down, the object may well exist.
-		mayExist := !isGone(labelled[item.ID]) || unreadable[item.ID.GroupKind()] != nil
+		mayExist := !object.IsGoneOrTerminating(labelled[item.ID]) || unreadable[item.ID.GroupKind()] != nil
 		awaitsTakeover := observe.BelongsToRelease(r.in.Access, listed[item.ID], r.in.Record)
 		if (item.Planned == "" && mayExist) || awaitsTakeover {
 			r.remains.unshown[item.ID] = true

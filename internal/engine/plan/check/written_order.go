@@ -56,7 +56,7 @@ func orderedBefore(change *decide.Change, changes []*decide.Change) *decide.Chan
 
 // isWritten reports whether the apply gives an object new content.
 func isWritten(change *decide.Change) bool {
-	return change.Action() != decide.Keep && change.Action() != decide.Await && !change.KeepsContent()
+	return !change.NeedsNoWrite() && !change.KeepsContent()
 }
 
 // hasUsersWave reports whether the user chooses the wave of an object. The provider places crds/, and the hooks

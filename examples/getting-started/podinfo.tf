@@ -11,5 +11,5 @@ resource "component" "podinfo" {
   }
 
   values              = { replicaCount = 2 }
-  pod_failure_timeout = "2m"
+  pod_failure_timeout = "2m" # give up if a pod keeps failing
 }

@@ -38,7 +38,8 @@ func (b *bench) measureFailures(ctx context.Context) (table, error) {
 	t := table{
 		title: "When requests fail", header: []string{"", component.name, helmRelease.name}, labels: 1,
 		text: fmt.Sprintf(`A chart with four hooks is created, planned, changed and destroyed, while %d%% of the requests fail.
-They get a 500 before or after their effect, a 429, a 503, no answer, or a part of it. A trial succeeds
+A failed request gets the status 429, 500 or 503, no answer, or an incomplete one. A 500 comes before or
+after the server has made the change. A trial succeeds
 if each command succeeds at once, and each hook runs once. These figures are sums over all runs.`, flaky.Percent),
 	}
 	for _, figure := range []string{allLives, rightLives, failedLives, wrongHooks, allRequests, failedRequests} {

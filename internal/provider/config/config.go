@@ -199,8 +199,9 @@ func Schema() schema.Schema {
 			},
 			"concise_plans": schema.BoolAttribute{
 				Optional: true,
-				MarkdownDescription: "If `true`, a plan tells only of its own change, and not of earlier applies. The attributes " +
-					"`changes` and `summary` of components are then null, and programs find their values in `provider_data`. " +
+				MarkdownDescription: "If `true`, plans omit `changes` and `summary`, whose old values describe earlier applies. " +
+					"Instead, `details` names each changed object. " +
+					"The omitted attributes are null, and programs find their values in `provider_data`. " +
 					"The value must be known at plan. Default: `false`.",
 			},
 			"terminal_progress": schema.BoolAttribute{

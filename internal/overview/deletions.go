@@ -32,21 +32,25 @@ func classOfDeletion(key string) int {
 	return deletesOther
 }
 
-// deletedByClass returns the keys of the deleted objects of each class, the worst first.
-func (c Change) deletedByClass() [][]string {
+// byClass returns the keys of each class, the worst first.
+func byClass(keys []string) [][]string {
 	classes := make([][]string, classesOfDeletions)
-	for _, key := range c.Deleted {
+	for _, key := range keys {
 		class := classOfDeletion(key)
 		classes[class] = append(classes[class], key)
 	}
 	return classes
 }
 
-// deletedLines names the deleted objects. If they do not fit on one line, each class gets its own. So neither
+// deletedByClass returns the keys of the deleted objects of each class, the worst first.
+func (c Change) deletedByClass() [][]string { return byClass(c.Deleted) }
+
+// deletedLines names the deleted objects.
+func (c Change) deletedLines() []string { return c.linesByClass("Deleted", c.deletedByClass()) }
+
+// linesByClass names objects. If they do not fit on one line, each class gets its own. So neither
 // ten PVCs nor ten ConfigMaps hide a Deployment.
-func (c Change) deletedLines() (lines []string) {
-	const title = "Deleted"
-	classes := c.deletedByClass()
+func (c Change) linesByClass(title string, classes [][]string) (lines []string) {
 	if all := c.shortNames(slices.Concat(classes...)); len(title+": "+strings.Join(all, ", ")) <= listWidth {
 		return titledList(title, all)
 	}

@@ -67,7 +67,11 @@ func detailsWarning(p preview.Preview, known string) []fault.Warning {
 		warning = unresolvedWarning(p.Component, p.Planned.UnknownExports, unresolved)
 	}
 	if known != "" {
-		warning.Lines = append(warning.Lines, " These changes are known already:")
+		intro := " These changes are known already:"
+		if p.Planned.MayDifferAfterDeletion {
+			intro = " Its templates look up objects, which the replacement may delete first. This is an estimate:"
+		}
+		warning.Lines = append(warning.Lines, intro)
 		warning.Lines = append(warning.Lines, strings.Split(strings.TrimSuffix(known, "\n"), "\n")...)
 	}
 

@@ -55,12 +55,12 @@ func TestAccRenameDeletesAComponentThatIsInstalledOnce(t *testing.T) {
 	s.expectOther(before)
 }
 
-func TestAccRenameIsRefusedWithoutAdoption(t *testing.T) {
+func TestAccRenameTakesBackItsObjectsWithoutAdoption(t *testing.T) {
 	s := newStory(t, "rename-never")
 	s.files(oneMap)
 	s.beginRename(`adoption_policy = "Never"`)
 	before := s.uids(oneMapID)
 
-	s.expectSays(s.applyFails(), oneMapID, "already exists")
+	s.expectSays(s.apply(), "1 added, 0 changed, 1 destroyed")
 	s.expectSame(before)
 }

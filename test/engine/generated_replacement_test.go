@@ -36,8 +36,9 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 		losesRecord       bool
 		// isTainted means that Terraform does not name the instance that the create replaces.
 		isTainted bool
-		// keepsPassword is about the apply. hidesNames says that the first plan does not even know the names.
-		keepsPassword, hidesNames bool
+		// withoutRefresh means that the plan cannot tell that the component is tainted, either.
+		withoutRefresh bool
+		keepsPassword  bool
 	}{
 		"the chart looks up its password":  {template: lookedUpLogin},
 		"the component is renamed":         {template: lookedUpLogin, newName: "renamed"},
@@ -47,14 +48,16 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 		"the chart omits a Secret it sees": {template: unlessLogin + "\n" + plainLogin + "{{ end }}\n"},
 		"a field follows another object":   {template: ownAddress},
 		"a renamed one omits it, too": {
-			template: unlessLogin + "\n" + plainLogin + "{{ end }}\n", newName: "renamed", hidesNames: true,
+			template: unlessLogin + "\n" + plainLogin + "{{ end }}\n", newName: "renamed",
 		},
 		"a tainted one adds an object, and its record is lost": {
-			template: lookedUpLogin + unlessLogin + "\n" + configMap("first") + "\n---\n{{ end }}\n", hidesNames: true,
+			template:    lookedUpLogin + unlessLogin + "\n" + configMap("first") + "\n---\n{{ end }}\n",
 			losesRecord: true, isTainted: true,
 		},
+		"a tainted one is renamed":                   {template: lookedUpLogin, isTainted: true, newName: "renamed"},
+		"a tainted one is planned without a refresh": {template: lookedUpLogin, isTainted: true, withoutRefresh: true},
 		"the chart adds an object once the Secret is gone": {
-			template: unlessLogin + "\n" + plainLogin + configMap("first") + "\n---\n{{ end }}\n", hidesNames: true,
+			template: unlessLogin + "\n" + plainLogin + configMap("first") + "\n---\n{{ end }}\n",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -71,11 +74,11 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 			s.component.Name = newName
 			first := s.planReplacement()
 			if test.isTainted {
-				first, err = s.engine.Plan(t.Context(), s.component, nil, plan.Options{IsReplaced: func(string) bool { return true }})
+				isReplaced := func(string) bool { return !test.withoutRefresh }
+				first, err = s.engine.Plan(t.Context(), s.component, nil, plan.Options{IsReplaced: isReplaced})
 				s.must(err)
 			}
-			s.compare(test.hidesNames, first.Preview.Planned.UnknownNames)
-			s.compare(false, first.Preview.Planned.UnknownContent[s.place("ConfigMap/NAMESPACE/settings")])
+			s.compare(false, first.Preview.Planned.KnowsNames())
 
 			s.component.Name = "c"
 			s.deleteUnplanned()
@@ -93,19 +96,17 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 
 func TestACreateAppliesThePasswordThatItLooksUp(t *testing.T) {
 	t.Parallel()
-	for name, test := range map[string]struct {
-		condition string
-		isKnown   bool
-	}{
-		"the plan does not rely on it":             {},
-		"a chart that needs it is planned with it": {`{{ if not $login }}{{ fail "create the Secret" }}{{ end }}`, true},
+	for name, condition := range map[string]string{
+		"the chart could generate one": "",
+		"the chart needs it":           `{{ if not $login }}{{ fail "create the Secret" }}{{ end }}`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newRig(t).chartStory("c", lookedUpLogin+test.condition+"\n"+settings)
+			s := newRig(t).chartStory("c", lookedUpLogin+condition+"\n"+settings)
 			s.create("{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: set-by-hand}}")
 			planned := s.mustPlan().Preview
-			s.compare(test.isKnown, len(planned.Planned.UnknownContent) == 0)
+			s.compare(true, planned.Planned.KnowsNames())
+			s.compare(0, len(planned.Planned.UnknownContent))
 			_, hasOverview := planned.Overview()
 			s.compare(true, hasOverview)
 			s.mustApply()

@@ -81,8 +81,8 @@ func (s *story) wantConsistent(first, second *plan.Plan) {
 	s.Helper()
 	before := first.Preview.Planned
 	after := second.Preview.Planned
-	if !before.UnknownNames {
-		s.compare(false, after.UnknownNames)
+	if before.KnowsNames() {
+		s.compare(true, after.KnowsNames())
 		s.wantRepeated(before, after)
 		for key := range after.UnknownContent {
 			if !before.UnknownContent[key] {

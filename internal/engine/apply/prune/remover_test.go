@@ -47,18 +47,22 @@ func TestWhichRemovalsChangeTheServedKinds(t *testing.T) {
 
 func TestWhichPVCsTheNextComponentMayDelete(t *testing.T) {
 	for name, c := range map[string]struct {
-		traits          record.Traits
-		keepsData, want bool
+		traits                        record.Traits
+		keepsData, handsOverAll, want bool
 	}{
-		"one that a replacement keeps":    {keepsData: true, want: true},
-		"none that existed before":        {traits: record.Traits{Adopted: true}, keepsData: true},
-		"none that the user has orphaned": {traits: orphaned},
+		"one that a replacement keeps":                     {keepsData: true, want: true},
+		"none that existed before":                         {traits: record.Traits{Adopted: true}, keepsData: true},
+		"none that the user has orphaned":                  {traits: orphaned},
+		"an orphaned one, if the successor adopts nothing": {traits: orphaned, handsOverAll: true, want: true},
+		"none that existed before, even then":              {traits: record.Traits{Adopted: true}, handsOverAll: true},
 	} {
 		removal := removalOf(data, c.traits)
 		if c.keepsData {
 			removal.KeepData()
 		}
-		if got := offlineRemover().partingOf(removal).ForSuccessor; got != c.want {
+		remover := offlineRemover()
+		remover.HandsOverAll = c.handsOverAll
+		if got := remover.partingOf(removal).ForSuccessor; got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}

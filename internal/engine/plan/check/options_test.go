@@ -35,6 +35,10 @@ func TestDispositionOfAnExistingComponent(t *testing.T) {
 			rec:  record.Record{Instance: "tainted"},
 			want: replacements.Unclaimed,
 		},
+		"a tainted component that was created with stopped = true is replaced": {
+			rec:  record.Record{Instance: "tainted", Phase: record.Ready},
+			want: replacements.Replaced,
+		},
 		"only the owner counts for a complete component": {
 			rec:  record.Record{Instance: "planned", Installed: true},
 			want: replacements.Replaced,

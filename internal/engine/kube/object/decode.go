@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Decode reads the YAML documents of a file into manifests, in order. It reads YAML as the API
@@ -17,11 +19,42 @@ import (
 // A key that occurs twice with different values is an error, because one of them would silently be
 // lost. Decode always reads all documents. Their errors are joined, and each is an [*Error].
 func Decode(origin Origin, text []byte) ([]Manifest, error) {
+	return decodeDocuments(origin, text, FromMap)
+}
+
+// DecodeForKustomize is [Decode] for a file that kustomize is going to read. Kustomize turns numbers and booleans in
+// annotations into strings, so these are no errors. It may spell them differently.
+func DecodeForKustomize(origin Origin, text []byte) ([]Manifest, error) {
+	return decodeDocuments(origin, text, func(where Origin, content map[string]any) ([]Manifest, error) {
+		quoteAnnotations(content)
+		return FromMap(where, content)
+	})
+}
+
+// quoteAnnotations turns the numbers and booleans in the annotations of an object, or of the items of a List, into
+// strings. Maps and lists stay errors, because kustomize would silently empty them.
+func quoteAnnotations(content map[string]any) {
+	annotations := jsonvalue.MapIn(jsonvalue.MapIn(content, "metadata"), "annotations")
+	for key, value := range annotations {
+		switch value.(type) {
+		case nil, map[string]any, []any:
+		default:
+			annotations[key] = LeafText(value)
+		}
+	}
+	jsonvalue.EachMap(content["items"], quoteAnnotations)
+}
+
+// documentReader returns the manifests of a decoded document, as [FromMap] does.
+type documentReader func(where Origin, content map[string]any) ([]Manifest, error)
+
+// decodeDocuments is [Decode] with a given last step for each document.
+func decodeDocuments(origin Origin, text []byte, read documentReader) ([]Manifest, error) {
 	var manifests []Manifest
 	var problems []error
 	for _, doc := range splitDocuments(text) {
 		where := Origin{File: origin.File, Document: doc.number, Line: doc.line}
-		found, err := decodeDocument(where, doc.text)
+		found, err := decodeDocument(where, doc.text, read)
 		if err != nil {
 			problems = append(problems, err)
 			continue
@@ -32,7 +65,7 @@ func Decode(origin Origin, text []byte) ([]Manifest, error) {
 }
 
 // decodeDocument returns the manifests of one YAML document. An empty one, such as null or {}, has none.
-func decodeDocument(where Origin, text []byte) ([]Manifest, error) {
+func decodeDocument(where Origin, text []byte, read documentReader) ([]Manifest, error) {
 	value, err := decodeWith(uniqueToJSON, text)
 	if err != nil {
 		return nil, &Error{Origin: where, Err: absoluteLine(err, where.Line)}
@@ -48,7 +81,7 @@ func decodeDocument(where Origin, text []byte) ([]Manifest, error) {
 	if len(content) == 0 {
 		return nil, nil
 	}
-	return FromMap(where, content)
+	return read(where, content)
 }
 
 // FromMap returns the manifests of one decoded document: a single one, or the items of a List. Each

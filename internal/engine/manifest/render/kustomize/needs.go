@@ -173,7 +173,7 @@ func (n *needs) addPluginFiles(folder string, settings []byte) error {
 	}
 
 	var problems []error
-	found, _ := object.Decode(object.Origin{}, tree.QuoteWords(settings))
+	found, _ := object.DecodeForKustomize(object.Origin{}, tree.QuoteWords(settings))
 	for _, manifest := range found {
 		for _, entry := range pluginPaths("", manifest.Object.Object) {
 			if name := withoutKey(entry); strings.Contains(name, "../") {

@@ -90,7 +90,7 @@ func (s *survey) missingBaseError(list entryList, entry string, isBase bool) err
 
 // MayBeManifests reports whether a text is meant as a file of manifests, although some may be invalid.
 func MayBeManifests(text []byte) bool {
-	found, err := object.Decode(object.Origin{}, tree.QuoteWords(object.UTF8(text)))
+	found, err := object.DecodeForKustomize(object.Origin{}, tree.QuoteWords(object.UTF8(text)))
 	return err == nil || len(found) > 0
 }
 
@@ -125,7 +125,7 @@ func (s *survey) fetchInto(folder, file, entry string) error {
 	s.remotes.addresses[name] = withoutSecrets(entry)
 
 	// Problems and objects are noted under the URL, which the user knows.
-	found, err := object.Decode(object.Origin{File: withoutSecrets(entry)}, tree.QuoteWords(text))
+	found, err := object.DecodeForKustomize(object.Origin{File: withoutSecrets(entry)}, tree.QuoteWords(text))
 	s.problems = append(s.problems, object.Problems(err)...)
 	for _, manifest := range found {
 		s.written = append(s.written, writtenObject{id: manifest.ID(), origin: manifest.Origin})

@@ -258,7 +258,7 @@ func (s *survey) visitFile(file, target string, list entryList, entry string) {
 	if err := object.CheckEndMarks(text); err != nil {
 		s.refuse(target, err)
 	}
-	found, err := s.src.Decode(target, text)
+	found, err := s.src.DecodeForKustomize(target, text)
 	s.problems = append(s.problems, object.Problems(err)...)
 	for _, manifest := range found {
 		if manifest.Object.GetAPIVersion() == "builtin" {
@@ -273,7 +273,7 @@ func (s *survey) visitFile(file, target string, list entryList, entry string) {
 // checkPlugins rejects files of other sources in the settings of generators and transformers.
 // Kustomize checks everything else.
 func (s *survey) checkPlugins(file string, text []byte) {
-	found, _ := object.Decode(object.Origin{}, tree.QuoteWords(text))
+	found, _ := object.DecodeForKustomize(object.Origin{}, tree.QuoteWords(text))
 	for _, manifest := range found {
 		s.checkPlugin(file, manifest)
 	}

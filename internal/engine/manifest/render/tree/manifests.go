@@ -54,6 +54,17 @@ func (t Tree) isIgnored(file string) bool { return t.Evaluated != nil && t.Evalu
 func (t Tree) Decode(file string, text []byte) ([]object.Manifest, error) {
 	// Words such as no are quoted, so that they mean the same as in a kustomization.
 	found, err := object.Decode(t.Origin(file), QuoteWords(object.UTF8(text)))
+	return t.withTemplateLines(file, found, err)
+}
+
+// DecodeForKustomize is [Tree.Decode] with the rules of [object.DecodeForKustomize].
+func (t Tree) DecodeForKustomize(file string, text []byte) ([]object.Manifest, error) {
+	found, err := object.DecodeForKustomize(t.Origin(file), QuoteWords(object.UTF8(text)))
+	return t.withTemplateLines(file, found, err)
+}
+
+// withTemplateLines gives the manifests and the problems of an evaluated file the lines of its template.
+func (t Tree) withTemplateLines(file string, found []object.Manifest, err error) ([]object.Manifest, error) {
 	if t.Evaluated == nil || !t.Evaluated.Evaluated(file) {
 		// The file is as its author wrote it, so its lines are right.
 		return found, err

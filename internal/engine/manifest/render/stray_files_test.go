@@ -1,0 +1,66 @@
+package render
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+const strayAdvice = "If this file is not a manifest"
+
+func TestOnlyAStrayFileGetsTheAdviceToLeaveItOut(t *testing.T) {
+	for name, c := range map[string]struct {
+		text    string
+		advised int
+	}{
+		"the values of a chart":           {"replicas: 2\nservice: {kind: NodePort}\n", 1},
+		"a playbook":                      {"- hosts: all\n", 1},
+		"several documents of settings":   {"a: 1\n---\nb: 2\n", 1},
+		"an object with only apiVersion":  {"apiVersion: v1\n", 0},
+		"an object with only its kind":    {"kind: ConfigMap\n", 0},
+		"an object with only metadata":    {"metadata: {name: b}\n", 0},
+		"an object after other documents": {"a: 1\n---\n- b\n---\n" + configMap("b"), 0},
+		"an object with a syntax error":   {"{apiVersion: v1, kind: ConfigMap\n", 0},
+		"an object with a repeated key":   {configMap("b") + "kind: Secret\n", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{"a.yaml": configMap("a"), "b.yaml": c.text}))
+			if err == nil || strings.Count(err.Error(), strayAdvice) != c.advised {
+				t.Errorf("want an error with the advice %d times, got: %v", c.advised, err)
+			}
+		})
+	}
+}
+
+func TestTheAdviceForAStrayFileKeepsTemplatesWorking(t *testing.T) {
+	contents := map[string]string{"a.yaml": configMap("'{{ name }}'"), "values.yaml": "replicas: 2\n"}
+	in := files(t, contents)
+	in.Values = map[string]any{}
+	_, err := new(Renderer).Render(t.Context(), in)
+	wantProblems(t, err, strayAdvice+", list it in .component-ignore")
+	if strings.Contains(err.Error(), "templateSuffix") {
+		t.Errorf("the advice would turn the templates off: %v", err)
+	}
+
+	contents[".component-ignore"] = "values.yaml\n"
+	in.Files = files(t, contents).Files
+	want := []string{"ConfigMap/shop from a.yaml, document 1, line 1"}
+	if diff := cmp.Diff(want, ids(mustRender(t, in).Manifests)); diff != "" {
+		t.Errorf("manifests (-want +got):\n%s", diff)
+	}
+}
+
+func TestAStrayFileThatTheUserHasNamed(t *testing.T) {
+	in := files(t, map[string]string{"a.yaml": configMap("a"), "values.yaml": "replicas: 2\n"})
+	in.Files.Inline = true
+	_, err := new(Renderer).Render(t.Context(), in)
+	wantProblems(t, err, strayAdvice+", remove it from files")
+
+	in.Files.Inline = false
+	in.Files.Path = "values.yaml"
+	_, err = new(Renderer).Render(t.Context(), in)
+	if err == nil || strings.Contains(err.Error(), strayAdvice) {
+		t.Errorf("want an error without advice for the only file, got: %v", err)
+	}
+}

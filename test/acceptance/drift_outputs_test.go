@@ -30,3 +30,17 @@ output "whole" {
 	s.replace("manifests/app.yaml", "second", "third")
 	s.apply()
 }
+
+func TestAccAnOutputOfTheObjectListSettlesLate(t *testing.T) {
+	s := newStory(t, "listed")
+	s.concisePlans(true)
+	s.files(oneMap)
+	s.component()
+	s.file("output.tf", `output "listed" { value = component.web.object_list }`)
+	s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
+
+	said := s.plan()
+	s.expectSays(said, "Changes to Outputs:", "listed =")
+	s.expectOmits(said, "will be updated")
+	s.apply()
+}

@@ -247,6 +247,7 @@ func TestAPauseOutlastsItsGeneration(t *testing.T) {
 		"the operator keeps the generation":    {`status: {observedGeneration: 1, conditions: [` + paused + `]}`, Ready, true},
 		"the condition keeps the generation":   {`status: {conditions: [` + pausedBefore + `]}`, Ready, true},
 		"the spec asks for the pause":          {`spec: {paused: true}, status: {observedGeneration: 1, phase: Paused}`, Ready, false},
+		"the spec suspends an unready object":  {`spec: {suspend: true}, status: {conditions: [{type: Ready, status: "False"}]}`, Ready, false},
 		"the spec has ended the pause":         {`spec: {paused: false}, status: {observedGeneration: 1, phase: Paused}`, InProgress, false},
 		"the operator has worked since then":   {`status: {observedGeneration: 2, phase: Pending, conditions: [` + pausedBefore + `]}`, InProgress, false},
 		"the operator says that there is none": {`status: {observedGeneration: 1, conditions: [{type: Paused, status: "False"}]}`, InProgress, false},
@@ -255,6 +256,13 @@ func TestAPauseOutlastsItsGeneration(t *testing.T) {
 		if got, grace := Of(obj, Hints{}), MayBeStale(obj, Hints{}); got.State != c.want || grace != c.grace {
 			t.Errorf("%s: got %v with grace %v, want %s with %v", name, got, grace, c.want, c.grace)
 		}
+	}
+}
+
+func TestAnIngressNeedsNoAddress(t *testing.T) {
+	ingress := parsed(t, `{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: i}, status: {loadBalancer: {}}}`)
+	if got := Of(ingress, Hints{}); got.State != Ready {
+		t.Errorf("got %v, want it to be ready", got)
 	}
 }
 

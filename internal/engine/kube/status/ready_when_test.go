@@ -16,13 +16,20 @@ func TestReadyWhen(t *testing.T) {
 	running := object(map[string]any{"phase": "Running", "replicas": int64(2)})
 	unready := object(map[string]any{"phase": "Running", "conditions": conditions("Ready", "False")})
 	failed := object(map[string]any{"phase": "Broken", "conditions": conditions("Stalled", "True")})
+	backup := func(value string) *unstructured.Unstructured {
+		return object(map[string]any{"conditions": conditions("BackupReady", value)})
+	}
+	const backupReady = "object.status.conditions.exists(c, c.type == 'BackupReady' && c.status == 'True')"
 	for name, c := range map[string]struct {
 		expression string
 		object     *unstructured.Unstructured
 		want       State
 		says       string
 	}{
-		"the expression holds": {"object.status.phase == 'Running'", running, Ready, ""},
+		"the awaited condition is true":  {backupReady, backup("True"), Ready, ""},
+		"the awaited condition is false": {backupReady, backup("False"), InProgress, "is not met yet"},
+		"there are no conditions yet":    {backupReady, running, InProgress, "no such key: conditions"},
+		"the expression holds":           {"object.status.phase == 'Running'", running, Ready, ""},
 		"it does not hold": {"object.status.phase == 'Idle'", running, InProgress,
 			"is not met yet: object.status.phase == 'Idle'"},
 		"a field is not there yet":                   {"object.status.address != ''", running, InProgress, "no such key: address"},

@@ -78,11 +78,12 @@ func ofCRD(obj *unstructured.Unstructured) Result {
 	accepted := ofCondition(obj, "NamesAccepted")
 	established := ofCondition(obj, "Established")
 
-	// If a chart changes the singular name to the plural one, Kubernetes reports a conflict of the CRD with itself.
-	// It still serves the kind, and keeps that condition even after the name has changed back.
+	// If a chart's new singular or short name equals another name of the CRD, Kubernetes reports a conflict of the CRD
+	// with itself. It still serves the kind, and keeps that condition even after the name has changed back.
 	names, _ := Condition(obj, "NamesAccepted")
-	lacksOnlySingular := names.Reason == "SingularConflict" && established.State == Ready
-	if accepted.State != Ready && !lacksOnlySingular {
+	lacksOnlyAlias := names.Reason == "SingularConflict" || names.Reason == "ShortNamesConflict"
+	isServed := lacksOnlyAlias && established.State == Ready
+	if accepted.State != Ready && !isServed {
 		return accepted
 	}
 	return established

@@ -89,6 +89,21 @@ func TestReadinessByKind(t *testing.T) {
 				`status: {conditions: [{type: NamesAccepted, status: "False", reason: SingularConflict}, {type: Established, status: "True"}]}}`,
 			Result{Ready, "Established"},
 		},
+		"an established CRD is ready without its new short name": {
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
+				`status: {conditions: [{type: NamesAccepted, status: "False", reason: ShortNamesConflict}, {type: Established, status: "True"}]}}`,
+			Result{Ready, "Established"},
+		},
+		"a new CRD whose short name is taken is waited for": {
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
+				`status: {conditions: [{type: NamesAccepted, status: "False", reason: ShortNamesConflict}, {type: Established, status: "False"}]}}`,
+			Result{InProgress, "NamesAccepted is False: ShortNamesConflict"},
+		},
+		"an established CRD whose new kind is taken is waited for": {
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
+				`status: {conditions: [{type: NamesAccepted, status: "False", reason: KindConflict}, {type: Established, status: "True"}]}}`,
+			Result{InProgress, "NamesAccepted is False: KindConflict"},
+		},
 		"an established CRD is ready": {
 			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
 				`status: {conditions: [{type: NamesAccepted, status: "True"}, {type: Established, status: "True"}]}}`,

@@ -3,7 +3,10 @@ package notice
 import (
 	"testing"
 
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
 func TestWhatTheServerKeeps(t *testing.T) {
@@ -49,5 +52,33 @@ func TestWhatTheServerKeeps(t *testing.T) {
 				t.Errorf("got %v", got)
 			}
 		})
+	}
+}
+
+func TestWhichNumbersAskForADefault(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		parent, field string
+		value         int64
+		want          bool
+	}{
+		"any node port":               {"port", "nodePort", 0, true},
+		"any port for health checks":  {"spec", "healthCheckNodePort", 0, true},
+		"the same port on the pods":   {"port", "targetPort", 0, true},
+		"the timeout of a probe":      {"livenessProbe", "timeoutSeconds", 0, true},
+		"the period of a probe":       {"readinessProbe", "periodSeconds", 0, true},
+		"the successes of a probe":    {"readinessProbe", "successThreshold", 0, true},
+		"the failures of a probe":     {"startupProbe", "failureThreshold", 0, true},
+		"a chosen port is meant":      {"port", "targetPort", 80, false},
+		"another timeout is meant":    {"spec", "timeoutSeconds", 0, false},
+		"root is meant":               {"securityContext", "runAsUser", 0, false},
+		"a workload without its pods": {"spec", "replicas", 0, false},
+		"a probe that begins at once": {"livenessProbe", "initialDelaySeconds", 0, false},
+	} {
+		manifest, path := map[string]any{}, fieldpath.MakePathOrDie(c.parent, c.field)
+		fields.Put(manifest, path, c.value)
+		if got := asksForDefault(manifest, path); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -159,7 +160,7 @@ func hasKey(item any, key value.FieldList) bool {
 
 	for _, part := range key {
 		// The item's value may be a secret that is wrapped against printing, so unwrap it for the comparison.
-		has, found := fields[part.Name]
+		has, found := keyPart(fields, part.Name)
 		if found && !value.Equals(part.Value, value.NewValueInterface(diff.Reveal(has))) {
 			return false
 		}
@@ -170,6 +171,18 @@ func hasKey(item any, key value.FieldList) bool {
 // hasWholeKey is like [hasKey], but the item must have each part of the key.
 func hasWholeKey(item any, key value.FieldList) bool {
 	fields, _ := item.(map[string]any)
-	isMissing := func(part value.Field) bool { return fields[part.Name] == nil }
+	isMissing := func(part value.Field) bool {
+		has, _ := keyPart(fields, part.Name)
+		return has == nil
+	}
 	return hasKey(item, key) && !slices.ContainsFunc(key, isMissing)
+}
+
+// keyPart returns a field of a list item that belongs to its key. An empty protocol counts as missing.
+func keyPart(item map[string]any, name string) (_ any, found bool) {
+	part, found := item[name]
+	if name == object.ProtocolField && object.IsEmptyProtocol(part) {
+		return nil, false
+	}
+	return part, found
 }

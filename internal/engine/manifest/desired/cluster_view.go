@@ -174,24 +174,38 @@ func (v *clusterView) missed() []object.ID {
 	return ids
 }
 
-// unrendered returns the objects of the component that templates have found, but that a rendering
-// does not contain. Some templates omit an object if it exists.
-func (v *clusterView) unrendered(out *spec.Output, namespace string, owns func(*unstructured.Unstructured) bool) []object.ID {
+// unrendered returns the objects of the component that templates have found, but that a rendering does not contain.
+// Some templates omit an object if it exists. The result maps the ID in each lookup to that of the live object.
+func (v *clusterView) unrendered(
+	out *spec.Output, namespace string, owns func(*unstructured.Unstructured) bool,
+) map[object.ID]object.ID {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 
-	has := map[object.ID]bool{}
-	for _, manifest := range out.Manifests {
-		has[placedIn(manifest.ID(), namespace)] = true
-	}
+	omitted := map[object.ID]object.ID{}
+	for asked, answer := range v.answers {
+		if answer == nil {
+			continue
+		}
 
-	var ids []object.ID
-	for id, answer := range v.answers {
-		if !has[id] && answer != nil && owns(&unstructured.Unstructured{Object: answer}) {
-			ids = append(ids, id)
+		live := &unstructured.Unstructured{Object: answer}
+		id := object.IDOf(live)
+		isItsManifest := func(manifest object.Manifest) bool { return isManifestOf(id, manifest, namespace) }
+		if !slices.ContainsFunc(out.Manifests, isItsManifest) && owns(live) {
+			omitted[asked] = id
 		}
 	}
-	return ids
+	return omitted
+}
+
+// isManifestOf reports whether a manifest describes a live object. namespace is that of manifests without one.
+func isManifestOf(live object.ID, manifest object.Manifest, namespace string) bool {
+	id := placedIn(manifest.ID(), namespace)
+	if live.Namespace == "" {
+		// The kind is cluster-scoped. As in Helm, a namespace in its manifest or in the lookup means nothing.
+		id.Namespace = ""
+	}
+	return id == live
 }
 
 // hide makes templates not find some objects. It replaces the former list, so nil makes all objects visible again.

@@ -27,7 +27,7 @@ func (req Request) withHelmGeneratedFields(set Set, taken []generated.Pair) (Set
 		set.noteReplaced(field.Object, field.Pointer)
 	}
 
-	unchanged := req.isSameRelease(set.Rendered)
+	unchanged := req.IsSameRelease(set.Rendered)
 	for _, field := range set.keepLiveTexts(taken, unchanged) {
 		helmGenerated = append(helmGenerated, field)
 		if !unchanged {

@@ -21,6 +21,8 @@ type Query struct {
 	Cluster                           Cluster
 	Kubeconfig                        string
 	APIVersion, Kind, Namespace, Name string
+	// HelmMarks asks for the component's own objects with the label and annotations that Helm would have given them.
+	HelmMarks bool
 }
 
 // Func answers queries. A list is a map with "items". The answer is nil if the object or the kind does not exist.

@@ -51,6 +51,7 @@ func canonical(q lookup.Query) lookup.Query {
 		gvk = secretKind
 	}
 	q.APIVersion = gvk.GroupVersion().String()
+	q.HelmMarks = false // A source always asks for an object in the same way, which addOwnSecrets does not know.
 	return q
 }
 

@@ -46,6 +46,10 @@ func (c ComponentFacts) Situation(
 
 	// If nothing else changes, no plan has announced that the Job runs again.
 	s.FailedJob = s.Failed && change.ID.GroupKind() == object.JobKind && !c.NothingToDo
+	// Nor has it announced that an object which was created once catches up with its manifest.
+	if c.NothingToDo && change.Recorded != nil && change.Recorded.Digest == record.CreateOnceDigest {
+		s.UnlessExists = true
+	}
 	if change.Live != nil {
 		// An older provider has written digests without a key. Restamp converts those, and leaves others as they are.
 		s.LiveDigest = record.Restamp(c.HashKey(), access.OwnerLabels().DigestOf(change.Live))

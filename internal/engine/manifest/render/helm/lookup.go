@@ -3,6 +3,8 @@ package helm
 import (
 	"context"
 	"fmt"
+	"slices"
+	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,8 +12,25 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
+
+// askingForMarks returns a lookup that asks for Helm's marks, unless it may find an object of a folder crds/. Helm does
+// not mark these. If they had the marks, Kong's chart would render its CRDs as templates, too.
+func (r *release) askingForMarks(ask lookup.Func) lookup.Func {
+	crds := sync.OnceValue(func() []object.Manifest {
+		// They count with skip_crds, too, because the component or its Helm release may have installed them earlier.
+		files, _ := inParallel(r.chart.CRDs, r.decodeCRDs) // each pass reports their problems
+		return slices.Concat(files...)
+	})
+	return func(q lookup.Query) (map[string]any, error) {
+		q.HelmMarks = !slices.ContainsFunc(crds(), func(crd object.Manifest) bool {
+			return crd.Object.GetKind() == q.Kind && (q.Name == "" || crd.Object.GetName() == q.Name)
+		})
+		return ask.Ask(q)
+	}
+}
 
 // lookupProvider answers Helm's `lookup` with a [lookup.Func]. Helm requires a dynamic client, but
 // only calls its methods Get and List.

@@ -18,6 +18,8 @@ type Hook struct {
 	InPlace bool
 	// SharesID means that another object of the chart has the same ID, and the entry in the inventory.
 	SharesID bool
+	// OnlyUpgrades means that no installation runs the hook.
+	OnlyUpgrades bool
 	// Inactive means that the hook does not run in this revision. Its object stays as it is.
 	Inactive bool
 }

@@ -1,19 +1,21 @@
 // Package revision chooses the objects that a plan shows. Begin with [Previewer.Current].
 //
 // A revision is always rendered as it was the first time, as an installation or as an upgrade. Otherwise, a chart
-// that prints its revision or asks for "IsInstall" would have changes in the next plan.
+// that prints its revision or asks for "IsInstall" would have changes in the next plan. Only a finished
+// installation that no longer renders, because the chart finds its own objects, is rendered as an upgrade.
 //
 // Each of these functions calls the next one, and may call it again:
 //
 //   - [Previewer.Current]: once, if a create asks for custom kinds, and discovery has changed.
 //   - [Previewer.Preview]: once, if templates fail, and the cluster's kinds have changed.
-//   - [Previewer.WithoutRediscovery]: once if objects get other keys, once for the former version of
-//     Kubernetes, and once for the next revision.
+//   - [Previewer.WithoutRediscovery]: once if an installation fails, once if objects get other keys, once for the
+//     former version of Kubernetes, and once for the next revision.
 //   - renderRevision: once for each exported value that turns out to be unknown.
 //   - [Previewer.Build]: once, if templates omit one of their own CRDs because its kind exists.
 //
-// kube_version.go decides whether a new version of Kubernetes begins a revision. outlook.go announces the second
-// rendering with the first, so that a slow chart is evaluated for both at the same time.
+// kube_version.go decides whether a new version of Kubernetes begins a revision, and upgrade_hooks.go
+// whether a changed hook does. outlook.go announces the second rendering with the first,
+// so that a slow chart is evaluated for both at the same time.
 //
 // # Other loops
 //

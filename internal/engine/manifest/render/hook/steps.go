@@ -117,6 +117,7 @@ func stepsOf(options Options, o Object, weightSpan int) *object.Hook {
 	}
 
 	steps := o.Settings.describe(o.Object, chartSets("purge-order"))
+	steps.OnlyUpgrades = !o.Settings.onInstall()
 
 	// Workloads often share the ServiceAccount of a migration, and recreating it makes the tokens of their pods invalid.
 	// So it is updated in place. That is pointless if hook-succeeded or a purge-order deletes it anyway, and an

@@ -96,6 +96,7 @@ func TestAnObjectThatOthersHaveGotSinceThePlan(t *testing.T) {
 		want      string
 	}{
 		"another component has installed the same CRD": {decide.Create, databaseCRD, component.Foreign, "shared"},
+		"another component has adopted it first":       {decide.Adopt, databaseCRD, component.Foreign, "shared"},
 		"somebody has installed it by hand":            {decide.Create, databaseCRD, component.Unowned, created},
 		"another component has adopted our CRD":        {decide.Update, databaseCRD, component.Foreign, lost},
 		"no other kind is shared":                      {decide.Create, web, component.Foreign, created},

@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -63,4 +64,10 @@ func (r *Record) MaySkip(item Item) bool {
 	// The objects of crds/ are orphaned by default. With another policy, the component may have to delete the object.
 	staysInCluster := item.DeletePolicy == component.DeleteOrphan
 	return isFromCRDFolder && neverApplied && staysInCluster
+}
+
+// MayShare reports whether an item of [Record.MaySkip] is a CRD. Other releases can list it, too, so it may have another
+// owner by now, with which the takeover then shares it.
+func (r *Record) MayShare(item Item) bool {
+	return item.ID.GroupKind() == object.CRDKind && r.MaySkip(item)
 }

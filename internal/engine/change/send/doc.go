@@ -32,5 +32,5 @@
 //   - Which type does the value of a variable get? variables.go.
 //   - How are ownership labels and stopped workloads written? owner_labels.go, stopped.go.
 //   - How is a StatefulSet recreated, and how do its PVCs grow? stateful_set.go, successor.go, resized_pvcs.go.
-//   - What does a refusal mean? errors.go, immutable.go, mistakes.go, advice.go.
+//   - What does a refusal mean? errors.go, immutable.go, mistakes.go, advice.go, pruned_later.go.
 package send

@@ -28,6 +28,7 @@ type occupant struct {
 	// writers are the field managers, except those of subresources.
 	writers []string
 	// onlyControllersWrote means that no known tool or client has written the object. That a controller has is a guess.
+	// For a Secret that was kept for volumes, only the writes since then count.
 	onlyControllersWrote bool
 	// byProduct is nil unless a known operator has created the object by itself.
 	byProduct *operators.ByProduct
@@ -59,6 +60,8 @@ func (g Safeguard) occupantOf(
 	o.deployed, err = g.isDeployed(ctx, o)
 	byProduct, mayBeByProduct := operators.ByProductOf(o.id)
 
+	keptAt := g.timeOfKeeping(o)
+
 	var nonControllers []string
 	for _, entry := range o.ManagedFields {
 		if entry.Subresource != "" {
@@ -68,7 +71,10 @@ func (g Safeguard) occupantOf(
 		o.writers = append(o.writers, entry.Manager)
 		// A component that only patches an object has not created it, so its manager does not count as a tool.
 		_, isPatch := component.PatchOwner(entry.Manager)
-		if !isPatch && !g.access.Managers().IsController(entry) {
+		// The component would have deleted a kept Secret with all that was written until then, such as a rotated
+		// password. Times have whole seconds, so a write in the same second counts as a later one.
+		isGivenUp := keptAt != nil && (entry.Manager == g.access.Options.FieldManager || entry.Time.Before(keptAt))
+		if !isPatch && !isGivenUp && !g.access.Managers().IsController(entry) {
 			nonControllers = append(nonControllers, entry.Manager)
 		}
 	}
@@ -83,6 +89,22 @@ func (g Safeguard) occupantOf(
 		o.byProduct = &byProduct
 	}
 	return o, err
+}
+
+// timeOfKeeping returns when a prune or a replacement has left a Secret for the sake of volumes. These are in the same
+// Namespace, and are judged themselves. It returns nil for other objects, and if a delete policy protects the Secret.
+func (g Safeguard) timeOfKeeping(o *occupant) (last *metav1.Time) {
+	isKept := o.id.GroupKind() == object.SecretKind && g.access.OwnerLabels().IsDisowned(o)
+	if !isKept || component.DeletePolicyOf(o.Annotations, g.access.Options.AnnotationPrefix).Orphans(g.wholeComponent) {
+		return nil
+	}
+
+	for _, entry := range o.ManagedFields {
+		if entry.Manager == g.access.Options.FieldManager && (last == nil || last.Before(entry.Time)) {
+			last = entry.Time
+		}
+	}
+	return last
 }
 
 // isDeployed reports whether labels show that an object belongs to a component, or is the record of a component or

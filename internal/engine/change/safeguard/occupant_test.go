@@ -1,0 +1,71 @@
+package safeguard
+
+import (
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+func TestWhichKeptSecretsGoWithTheirNamespace(t *testing.T) {
+	const keptAt = 10
+	write := func(manager string, second int64) metav1.ManagedFieldsEntry {
+		return metav1.ManagedFieldsEntry{Manager: manager, Time: new(metav1.NewTime(time.Unix(second, 0)))}
+	}
+	by := func(manager string, second int64) func(*metav1.ObjectMeta) {
+		return func(meta *metav1.ObjectMeta) { meta.ManagedFields = append(meta.ManagedFields, write(manager, second)) }
+	}
+	annotated := func(policy string) func(*metav1.ObjectMeta) {
+		return func(meta *metav1.ObjectMeta) { meta.Annotations["example.com/delete-policy"] = policy }
+	}
+	withoutTime := func(meta *metav1.ObjectMeta) { meta.ManagedFields[0] = metav1.ManagedFieldsEntry{Manager: "kubectl"} }
+	untouched := func(*metav1.ObjectMeta) {}
+
+	for name, test := range map[string]struct {
+		kind   string
+		change func(*metav1.ObjectMeta)
+		want   outcome
+	}{
+		"nobody has touched it":               {"Secret", untouched, namedLoss},
+		"kubectl has rotated it before":       {"Secret", by("kubectl-edit", keptAt-1), namedLoss},
+		"Helm has installed it":               {"Secret", by("helm", 0), namedLoss},
+		"a controller has written it since":   {"Secret", by("reflector", keptAt+1), namedLoss},
+		"its policy allows the deletion":      {"Secret", annotated("delete"), namedLoss},
+		"kubectl has written it since":        {"Secret", by("kubectl-edit", keptAt+1), blocks},
+		"kubectl has written it in that time": {"Secret", by("kubectl-edit", keptAt), blocks},
+		"Argo CD has written it since":        {"Secret", by("argocd-controller", keptAt+1), blocks},
+		"Flux has written it since":           {"Secret", by("kustomize-controller", keptAt+1), blocks},
+		"somebody has marked it to keep":      {"Secret", annotated("orphan"), blocks},
+		"the time of a write is not known":    {"Secret", withoutTime, blocks},
+		"it has lost its field managers":      {"Secret", func(meta *metav1.ObjectMeta) { meta.ManagedFields = nil }, blocks},
+		"the user has orphaned it":            {"Secret", func(meta *metav1.ObjectMeta) { meta.Annotations = nil }, blocks},
+		"it is a PVC":                         {"PersistentVolumeClaim", untouched, blocks},
+		"it is of another kind":               {"ConfigMap", untouched, blocks},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := session.New(session.Options{AnnotationPrefix: "example.com", FieldManager: "ours"})
+			owner := component.NewOwner("id", "n", "c")
+			g := NewSafeguard(s, &session.Peers{}, owner, component.Component{}, nil)
+			key, value := s.OwnerLabels().DisownedAnnotation(owner)
+			meta := metav1.ObjectMeta{
+				Namespace:     "n",
+				Name:          "login",
+				Annotations:   map[string]string{key: value},
+				ManagedFields: []metav1.ManagedFieldsEntry{write("ours", 1), write("ours", keptAt)},
+			}
+			test.change(&meta)
+
+			o, err := g.occupantOf(t.Context(), object.ID{Kind: test.kind}.GroupKind(), meta)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := g.newRule(nil).judge(inNamespace, o); got != test.want {
+				t.Errorf("got %s, want %s", got, test.want)
+			}
+		})
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
@@ -25,7 +26,8 @@ func VolumePasswords(prior *record.Prior, removals []*record.Removal, losses Los
 	var secrets []*record.Removal
 	for _, removal := range removals {
 		deleted[removal.Item.ID] = !removal.Orphan
-		if removal.Item.ID.GroupKind() == object.SecretKind && !removal.Orphan {
+		isDeletedSecret := removal.Item.ID.GroupKind() == object.SecretKind && !removal.Orphan
+		if isDeletedSecret && mayOpenVolume(prior.Objects[removal.Item.Key]) {
 			secrets = append(secrets, removal)
 		}
 	}
@@ -53,7 +55,20 @@ func VolumePasswords(prior *record.Prior, removals []*record.Removal, losses Los
 	return found
 }
 
-// leavesPVC reports whether one of the PVCs that a workload mounts outlasts its removal.
+// mayOpenVolume reports whether a Secret, given as state JSON, may have the password for some data. A certificate or
+// the login of a registry has none. A masked type can be any.
+func mayOpenVolume(stateJSON string) bool {
+	content, _ := object.DecodeCanonical(stateJSON) // Without a text, the type is unknown.
+	name, _ := content["type"].(string)
+	return !slices.Contains([]corev1.SecretType{
+		corev1.SecretTypeTLS,
+		corev1.SecretTypeDockerConfigJson,
+		corev1.SecretTypeDockercfg,
+		corev1.SecretTypeServiceAccountToken,
+	}, corev1.SecretType(name))
+}
+
+// leavesPVC reports whether one of the PVCs that a workload fills outlasts its removal.
 func leavesPVC(
 	prior *record.Prior, workload *record.Removal, mounts loss.Mounts, deleted map[object.ID]bool, lost loss.NamedLosses,
 ) bool {
@@ -65,7 +80,8 @@ func leavesPVC(
 	stays := func(pvc loss.Data) bool { return !deleted[pvc.ID] && !lost.Has(pvc) }
 	return slices.ContainsFunc(mounts, func(mount loss.Mount) bool {
 		if !mount.IsTemplate() {
-			return stays(loss.Data{ID: mount.PVC})
+			// A workload that only reads the volume of another one has put no password on it.
+			return !mount.ReadOnly && stays(loss.Data{ID: mount.PVC})
 		}
 		// Even with whenDeleted: Delete, a PVC stays if it is marked to keep, or if its replica is long gone.
 		live := SnapshotOf(prior, item.Key, item.ID)
@@ -77,7 +93,7 @@ func leavesPVC(
 // A database reads its password only when it initialises its volume, so a revert needs both.
 //
 // Unlike a rollback or a replacement, a prune cannot search the live Secrets for generated values, because its plan
-// must name what stays. So it keeps all Secrets that the workload needs.
+// must name what stays. So it keeps all Secrets that the workload needs, and whose type allows for a password.
 func (p Preview) KeptPasswords() map[string]string {
 	if p.Baseline.IsCreate() || !p.mayHaveGeneratedSecrets() {
 		return nil

@@ -75,6 +75,9 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 	set := objects{setKey: setWithClaim}
 	deployment := objects{"Deployment.apps/n/db": deploymentWithClaim, claimKey: "{}"}
 	first := loss.PVC{Name: "data-db-0"}
+	ofType := func(name string) objects {
+		return objects{setKey: setWithClaim, passwordKey: `{"type":"` + name + `"}`}
+	}
 
 	for name, test := range map[string]struct {
 		objects objects
@@ -105,6 +108,21 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 		"a renamed Deployment mounts it":     {deployment, func(p *pruning) { p.render("Deployment.apps/n/new", deploymentWithClaim) }, true},
 		"it belongs to somebody else":        {objects{"Deployment.apps/n/db": deploymentWithClaim}, nil, true},
 		"only a CronJob has mounted it":      {objects{"CronJob.batch/n/dump": cronJobWithClaim}, nil, false},
+
+		"the Deployment only reads the PVC": {
+			objects{"Deployment.apps/n/db": strings.Replace(deploymentWithClaim, `"files"`, `"files","readOnly":true`, 1)}, nil, false,
+		},
+		"the StatefulSet only reads its own PVCs": {
+			objects{setKey: strings.Replace(setWithClaim, `"envFrom"`, `"volumeMounts":[{"name":"data","readOnly":true}],"envFrom"`, 1)}, nil, true,
+		},
+
+		"the Secret is opaque":           {ofType("Opaque"), nil, true},
+		"it has a user and a password":   {ofType("kubernetes.io/basic-auth"), nil, true},
+		"its type is masked":             {ofType("(sensitive, 1)"), nil, true},
+		"it has a certificate":           {ofType("kubernetes.io/tls"), nil, false},
+		"it has the login of a registry": {ofType("kubernetes.io/dockerconfigjson"), nil, false},
+		"it has that in the former form": {ofType("kubernetes.io/dockercfg"), nil, false},
+		"it has the token of an account": {ofType("kubernetes.io/service-account-token"), nil, false},
 
 		"no value is generated": {set, func(p *pruning) { p.Baseline.Record.Generated = nil }, false},
 		"only a time is generated": {

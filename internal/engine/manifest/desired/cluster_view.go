@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
@@ -158,6 +159,18 @@ func (v *clusterView) found(out *spec.Output, namespace string) []object.ID {
 		}
 	}
 	return ids
+}
+
+// foundKeptSecret reports whether templates have found a Secret that a component has left for its successor.
+func (v *clusterView) foundKeptSecret(labels component.OwnerLabels) bool {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	for id, answer := range v.answers {
+		if id.GroupKind() == object.SecretKind && labels.IsDisowned(&unstructured.Unstructured{Object: answer}) {
+			return true
+		}
+	}
+	return false
 }
 
 // missed returns the objects that templates have looked up, and that neither exist nor are expected, in order.

@@ -15,9 +15,7 @@ const strictLogin = `
 {apiVersion: v1, kind: Secret, metadata: {name: login}, data: {password: "{{ dig "data" "password" (randAlphaNum 16 | b64enc) $live }}"}}`
 
 // readingLogin lets the pods of a [workload] read the Secret of [strictLogin].
-func readingLogin(manifest string) string {
-	return strings.Replace(manifest, "name: x,", "name: x, envFrom: [{secretRef: {name: login}}],", 1)
-}
+func readingLogin(manifest string) string { return readingSecret("login", manifest) }
 
 func TestAPruneKeepsThePasswordOfAVolumeForTheRevert(t *testing.T) {
 	t.Parallel()

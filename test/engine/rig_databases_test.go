@@ -43,8 +43,9 @@ func (c databaseConfig) template(fails bool) string {
 			more += "persistentVolumeClaimRetentionPolicy: {" + c.policy + "}, "
 		}
 		parts = append(parts, fmt.Sprintf(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {%s serviceName: db,
-  selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "db:%d"}]}},
-  volumeClaimTemplates: [{metadata: {name: data}, spec: `+historyClaim+"}]}}", more, c.image, c.size))
+  selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}},
+    spec: {containers: [{name: db, image: "db:%d", envFrom: [{secretRef: {name: login}}]}]}},
+  volumeClaimTemplates: [{metadata: {name: data}, spec: `+historyClaim+"}]}}", more, c.image, c.size), lazyLogin)
 	}
 	switch c.claim {
 	case "listed":
@@ -83,13 +84,15 @@ const (
 	withoutClaim  appVolume = "none"
 )
 
+// manifests returns the workload, and a Secret of the same name that its pods read.
 func (c appConfig) manifests() string {
-	return strings.Replace(map[appVolume]string{
+	app := strings.Replace(map[appVolume]string{
 		fromTemplate:  setWithClaims(c.name),
 		ownClaim:      uploadsClaim + mounting(c.name, "uploads"),
 		existingClaim: mounting(c.name, "uploads"),
 		withoutClaim:  workload("Deployment", c.name, ""),
 	}[c.volume], "app:1", fmt.Sprint("app:", c.image), 1)
+	return readingSecret(c.name, app) + vendorToken(c.name)
 }
 
 // databaseStep is one command of Terraform, and what happens around it.
@@ -244,4 +247,19 @@ func (d databaseDice) chain(owner, name, annotation string, ofClaim fate) (links
 		links, owner = append(links, link), link.id
 	}
 	return append(links, bystander{id: "PersistentVolumeClaim/" + name, owner: owner, writer: "operator", annotation: annotation, fate: ofClaim})
+}
+
+// lazyLogin calls no random function if it finds its Secret, like the charts of Bitnami.
+const lazyLogin = `{{ $live := lookup "v1" "Secret" .Release.Namespace "login" }}
+{apiVersion: v1, kind: Secret, metadata: {name: login},
+  data: {password: "{{ if $live }}{{ $live.data.password }}{{ else }}{{ randAlphaNum 16 | b64enc }}{{ end }}"}}`
+
+// vendorToken returns a Secret without a generated value.
+func vendorToken(name string) string {
+	return "\n---\n{apiVersion: v1, kind: Secret, metadata: {name: " + name + "}, stringData: {token: from-the-vendor}}"
+}
+
+// readingSecret lets the pods of a [workload] read a Secret.
+func readingSecret(name, manifest string) string {
+	return strings.Replace(manifest, "name: x,", "name: x, envFrom: [{secretRef: {name: "+name+"}}],", 1)
 }

@@ -44,8 +44,10 @@ resource "component" "web" {
   lifecycle {
     # This condition checks the same objects as policy/component.rego.
     postcondition {
-      condition = alltrue([
-        for id, object in self.objects : !startswith(id, "Deployment.apps/") || try(jsondecode(object).spec.replicas, 1) <= 10
+      # Unlike alltrue, anytrue finds a violation in the plan even if another Deployment is unknown.
+      condition = !anytrue([
+        for id, object in self.objects : try(jsondecode(object).spec.replicas, 1) > 10
+        if startswith(id, "Deployment.apps/")
       ])
       error_message = "No Deployment may have more than ten replicas."
     }

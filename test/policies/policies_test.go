@@ -31,8 +31,14 @@ type workspace struct {
 
 func newWorkspace(t *testing.T, example string) *workspace {
 	t.Helper()
+	return workspaceOf(t, filepath.Join(examples, example))
+}
+
+// workspaceOf returns a copy of a folder.
+func workspaceOf(t *testing.T, folder string) *workspace {
+	t.Helper()
 	path, providerDir := t.TempDir(), t.TempDir()
-	if err := os.CopyFS(path, os.DirFS(filepath.Join(examples, example))); err != nil {
+	if err := os.CopyFS(path, os.DirFS(folder)); err != nil {
 		t.Fatal(err)
 	}
 	terraform, err := tfcli.Path()
@@ -77,9 +83,21 @@ func (w *workspace) replace(name, before, after string) {
 // verdicts plans, and returns what the policies say of the plan.
 func (w *workspace) verdicts(rule string, variables ...string) []string {
 	w.Helper()
+	return w.verdictsOn(w.planJSON(variables...), rule)
+}
+
+// planJSON plans, and returns what terraform show -json prints of the plan.
+func (w *workspace) planJSON(variables ...string) string {
+	w.Helper()
 	w.terraform(slices.Concat([]string{"plan", "-input=false", "-out=saved.tfplan"}, variables)...)
+	return w.terraform("show", "-json", "saved.tfplan")
+}
+
+// verdictsOn returns what the policies say of a plan.
+func (w *workspace) verdictsOn(planJSON, rule string) []string {
+	w.Helper()
 	var plan any
-	if err := json.Unmarshal([]byte(w.terraform("show", "-json", "saved.tfplan")), &plan); err != nil {
+	if err := json.Unmarshal([]byte(planJSON), &plan); err != nil {
 		w.Fatal(err)
 	}
 	query := rego.New(rego.Query("data.component."+rule), rego.Load(w.data, nil), rego.Input(plan))

@@ -14,12 +14,18 @@ planned contains {"id": id, "component": change.address, "object": json.unmarsha
 	some id, text in change.change.after.objects
 }
 
-# The objects that leave a component, also because the component is destroyed.
+# after_unknown.objects is true if not even the names of the objects are known. If only some objects or other
+# attributes are unknown, it is a map. Rego counts even an empty map as true, so the comparison is needed.
+names_are_unknown(change) if change.change.after_unknown.objects == true
+
+# The objects that leave a component, also because the component is destroyed. An unknown object stays, but is
+# missing from after.objects.
 leaving contains {"id": id, "component": change.address} if {
 	some change in components
 	some id, _ in change.change.before.objects
 	not change.change.after.objects[id]
-	not change.change.after_unknown.objects
+	not change.change.after_unknown.objects[id]
+	not names_are_unknown(change)
 }
 
 kept_for_ever := {"PersistentVolumeClaim", "Namespace", "CustomResourceDefinition.apiextensions.k8s.io"}
@@ -27,6 +33,14 @@ kept_for_ever := {"PersistentVolumeClaim", "Namespace", "CustomResourceDefinitio
 deny contains sprintf("%s: %s would leave the component", [gone.component, gone.id]) if {
 	some gone in leaving
 	split(gone.id, "/")[0] in kept_for_ever
+}
+
+# A generated name makes all names unknown, but the overview still says which data is certain to be deleted.
+deny contains sprintf("%s: %s", [change.address, line]) if {
+	some change in components
+	names_are_unknown(change)
+	some line in split(change.change.after.what_changes, "\n")
+	startswith(line, "Data deleted:")
 }
 
 containers contains {"id": p.id, "component": p.component, "container": container} if {
@@ -71,5 +85,10 @@ warn contains sprintf("%s: downtime is known only after the apply", [change.addr
 # If the objects are unknown, no policy can check them. Let a person decide.
 warn contains sprintf("%s: the objects are known only after the apply", [change.address]) if {
 	some change in components
-	change.change.after_unknown.objects == true
+	names_are_unknown(change)
+}
+
+warn contains sprintf("%s: %s is known only after the apply", [change.address, id]) if {
+	some change in components
+	change.change.after_unknown.objects[id] == true
 }

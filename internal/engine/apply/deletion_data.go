@@ -59,6 +59,10 @@ func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObject
 	if err != nil {
 		return nil, err
 	}
+	if err := check.RefuseLossWithOwners(ctx, d.access, removals, live, d.namedLosses()); err != nil {
+		return nil, err
+	}
+
 	for _, removal := range withUnnamedData {
 		d.toKeep = append(d.toKeep, removal.Item.ID)
 		lines = append(lines, removal.Item.Key)

@@ -32,6 +32,9 @@ const lastReleasedFormat = 14
 // laterReleases are further commits with that format.
 var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351", "dcd45890"}
 
+// conciseRelease has the current format. All its examples set concise_plans, so they also run without it.
+const conciseRelease = "37ccd1c5"
+
 // recreatingRelease recreates a ServiceAccount that is a hook.
 const recreatingRelease = "cd6a7dd"
 
@@ -50,29 +53,61 @@ func TestUpgrades(t *testing.T) {
 	for _, format := range releasedFormats {
 		releases[writers[format]] = format
 	}
+	releases[conciseRelease] = 15
+
 	for commit, format := range releases {
 		t.Run(commit, func(t *testing.T) {
 			tree, earlier := buildCommit(t, commit)
-			mains, err := filepath.Glob(tree + "/examples/*/main.tf")
-			if err != nil || len(mains) == 0 {
-				t.Fatalf("no examples found: %v", err)
-			}
-			for _, main := range mains {
-				source := filepath.Dir(main)
-				t.Run(filepath.Base(source), func(t *testing.T) {
-					t.Parallel()
-					e := newExample(t, source, u.terraform, earlier, u.kubeconfig)
-					components := e.apply()
-					if format == 1 {
-						e.followUpgradeGuide()
-					}
-					if format == lastReleasedFormat {
-						e.expectEmptyPlanOf(u.provider)
-					}
-					e.continueWith(u.provider, components)
-				})
-			}
+			u.fromExamples(t, tree, earlier, format)
 		})
+	}
+	t.Run(conciseRelease+" without concise_plans", func(t *testing.T) {
+		tree, earlier := buildCommit(t, conciseRelease)
+		removeConcisePlans(t, filepath.Join(tree, "examples"))
+		u.fromExamples(t, tree, earlier, releases[conciseRelease])
+	})
+}
+
+// fromExamples applies each example in the files of a release with its provider, and continues with the current one.
+func (u upgrade) fromExamples(t *testing.T, tree, earlier string, format int) {
+	t.Helper()
+	mains, err := filepath.Glob(tree + "/examples/*/main.tf")
+	if err != nil || len(mains) == 0 {
+		t.Fatalf("no examples found: %v", err)
+	}
+	for _, main := range mains {
+		source := filepath.Dir(main)
+		t.Run(filepath.Base(source), func(t *testing.T) {
+			t.Parallel()
+			e := newExample(t, source, u.terraform, earlier, u.kubeconfig)
+			components := e.apply()
+			if format == 1 {
+				e.followUpgradeGuide()
+			}
+			if format >= lastReleasedFormat {
+				e.expectEmptyPlanOf(u.provider)
+			}
+			e.continueWith(u.provider, components)
+		})
+	}
+}
+
+var concisePlans = regexp.MustCompile(`(?m)^ *concise_plans += true.*\n`)
+
+// removeConcisePlans removes the option from the providers of the examples in a folder.
+func removeConcisePlans(t *testing.T, examples string) {
+	t.Helper()
+	files, err := filepath.Glob(examples + "/*/*.tf")
+	must(t, err)
+	removed := 0
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		must(t, err)
+		removed += len(concisePlans.FindAll(text, -1))
+		must(t, os.WriteFile(file, concisePlans.ReplaceAll(text, nil), 0o600))
+	}
+	if removed == 0 {
+		t.Fatal("no example sets concise_plans")
 	}
 }
 

@@ -18,11 +18,6 @@ func ifAbsentOrOurs(kind, name, manifests string) string {
 ` + manifests + "\n{{ end }}\n"
 }
 
-// notedMap returns a ConfigMap with a text in an annotation, which is where the oracle looks in every kind.
-func notedMap(name, note string) string {
-	return "\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + `, annotations: {test/note: "` + note + "\"}}\n"
-}
-
 func (r *rig) wantHelmAnnotations(want bool, ids ...string) {
 	r.Helper()
 	for _, id := range ids {

@@ -63,6 +63,8 @@ type lookingChart struct {
 	migrationEvent string
 	// helmVersions is the number of versions that Helm deploys before the component imports the release.
 	helmVersions int
+	// library is the component's helm_version.
+	library int
 }
 
 func drawLookingChart(random *rand.Rand) lookingChart {
@@ -87,6 +89,7 @@ func drawLookingChart(random *rand.Rand) lookingChart {
 		// The second upgrade would delete the subject, and leave nothing to import.
 		c.helmVersions = min(c.helmVersions, 1)
 	}
+	c.library = oneOf(random, 0, 4)
 	return c
 }
 

@@ -24,7 +24,7 @@ import (
 func TestLookupsWorkAsInHelm(t *testing.T) {
 	t.Parallel()
 	helm := testneed.Program(t, "helm3")
-	for _, seed := range testneed.Seeds(200, 1, 2, 3, 4) {
+	for _, seed := range testneed.Seeds(200, 6, 10, 17, 22, 28, 48) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			chart := drawLookingChart(rand.New(rand.NewPCG(seed, 0)))
@@ -46,6 +46,7 @@ func TestLookupsWorkAsInHelm(t *testing.T) {
 // prepare returns a namespace for the chart, with an object of the subject's kind that belongs to somebody else.
 func (c lookingChart) prepare(t *testing.T, helm string) helmRelease {
 	s := helmRelease{newRig(t).story("c", ""), helm}
+	s.component.HelmVersion = c.library
 	if c.subject.kind == "Queue" {
 		s.create(s.queueDefinition("Cluster", ""))
 		s.create("{apiVersion: GROUP/v1, kind: Queue, metadata: {name: bystander}}")

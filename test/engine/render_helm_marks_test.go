@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 )
@@ -23,7 +23,7 @@ func (r *rig) wantHelmAnnotations(want bool, ids ...string) {
 	for _, id := range ids {
 		content := r.mustLive(id)
 		content.SetManagedFields(nil)
-		if has := strings.Contains(canonical(content.Object), release.NameAnnotation); has != want {
+		if has := strings.Contains(canonical(content.Object), object.ReleaseNameAnnotation); has != want {
 			r.Errorf("%s has Helm's annotations: %t", id, has)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
@@ -157,7 +157,7 @@ func (o lookupOracle) compareObjects(step string) {
 	for id := range got {
 		// Difference: a takeover does not write an object that the chart creates only once.
 		isUnwritten := id == o.chart.subject.id && o.chart.use == createsOnce && o.chart.helmVersions > 0
-		if name := o.ours.mustLive(id).GetAnnotations()[release.NameAnnotation]; name != "" && !isUnwritten {
+		if name := o.ours.mustLive(id).GetAnnotations()[object.ReleaseNameAnnotation]; name != "" && !isUnwritten {
 			o.ours.Errorf("after %s, %s names the Helm release %s", step, id, name)
 		}
 	}

@@ -72,7 +72,7 @@ func WasOnlyLabelled(s *session.Access, live *unstructured.Unstructured, rec *re
 	}
 	// The object must have both Helm's annotation for a release with the component's name, and the component's owner
 	// ID.
-	namesRelease := live.GetAnnotations()[release.NameAnnotation] == rec.Name
+	namesRelease := live.GetAnnotations()[object.ReleaseNameAnnotation] == rec.Name
 	if !namesRelease || s.OwnerLabels().OwnerOf(live).ID != rec.OwnerID {
 		return false
 	}

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // Flux adds these labels to the objects of a release, and records them with its manifests. They name the HelmRelease.
@@ -40,8 +41,8 @@ func DropFluxLabels(manifest *unstructured.Unstructured) {
 
 // FindOwner returns the installed release that the annotations of a live object name; nil if there is none.
 func FindOwner(ctx context.Context, c *cluster.Cluster, live *unstructured.Unstructured) (*History, error) {
-	namespace := live.GetAnnotations()[NamespaceAnnotation]
-	name := live.GetAnnotations()[NameAnnotation]
+	namespace := live.GetAnnotations()[object.ReleaseNamespaceAnnotation]
+	name := live.GetAnnotations()[object.ReleaseNameAnnotation]
 
 	// Helm stores a release in its own namespace. Only Flux stores it elsewhere, and it labels its objects.
 	found, err := findInstalled(ctx, c, namespace, namespace, name)

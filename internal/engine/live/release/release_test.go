@@ -12,6 +12,8 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	helm "helm.sh/helm/v3/pkg/release"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // packed returns a revision as Helm stores it.
@@ -80,9 +82,9 @@ func TestADamagedRevisionIsNotQuoted(t *testing.T) {
 
 func TestTheReleaseOfAnObject(t *testing.T) {
 	for want, annotations := range map[string]map[string]string{
-		"shop/web": {NameAnnotation: "web", NamespaceAnnotation: "shop"},
-		"web":      {NameAnnotation: "web"},
-		"":         {NamespaceAnnotation: "shop"},
+		"shop/web": {object.ReleaseNameAnnotation: "web", object.ReleaseNamespaceAnnotation: "shop"},
+		"web":      {object.ReleaseNameAnnotation: "web"},
+		"":         {object.ReleaseNamespaceAnnotation: "shop"},
 	} {
 		if got := NameInAnnotations(annotations); got != want {
 			t.Errorf("%v: got %q, want %q", annotations, got, want)

@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
@@ -66,7 +65,7 @@ func withoutHelmMarks(ask lookup.Func) lookup.Func {
 func (m *helmMarks) addTo(content map[string]any, isExpected bool) map[string]any {
 	obj := &unstructured.Unstructured{Object: content}
 	isHook := hook.SettingsOf(content) != nil
-	namesRelease := obj.GetAnnotations()[release.NameAnnotation] != ""
+	namesRelease := obj.GetAnnotations()[object.ReleaseNameAnnotation] != ""
 	if isHook || namesRelease || (!isExpected && !m.owns(obj)) {
 		return content
 	}
@@ -75,8 +74,8 @@ func (m *helmMarks) addTo(content map[string]any, isExpected bool) map[string]an
 	return jsonvalue.Merge(content, map[string]any{"metadata": map[string]any{
 		"labels": map[string]any{"app.kubernetes.io/managed-by": "Helm"},
 		"annotations": map[string]any{
-			release.NameAnnotation:      m.releaseName,
-			release.NamespaceAnnotation: m.releaseNamespace,
+			object.ReleaseNameAnnotation:      m.releaseName,
+			object.ReleaseNamespaceAnnotation: m.releaseNamespace,
 		},
 	}})
 }
@@ -150,7 +149,7 @@ func removeCopiedAnnotations(manifest object.Manifest, original map[string]any) 
 func helmAnnotationsIn(manifest object.Manifest) []string {
 	var pointers []string
 	for at := range jsonvalue.Texts(manifest.Object.Object) {
-		if key := at[len(at)-1]; key == release.NameAnnotation || key == release.NamespaceAnnotation {
+		if key := at[len(at)-1]; key == object.ReleaseNameAnnotation || key == object.ReleaseNamespaceAnnotation {
 			pointers = append(pointers, at.Pointer())
 		}
 	}

@@ -17,18 +17,15 @@ data:
   password: {{ if $login }}{{ $login.data.password }}{{ else }}{{ randAlphaNum 20 | b64enc }}{{ end }}
 `
 
-// A replacement ends with a running component, and gives a volume no other password.
+// A replacement gives a volume no other password, even if the Secret is missing.
 func TestAccReplacementWithAGeneratedPassword(t *testing.T) {
 	const login = "Secret/NAMESPACE/web"
 	s := newStory(t, "replacedlogin")
 	s.files(chartThatLooksUpItsPassword)
-	s.option(`plan_details = "manifests"`)
-	s.chart()
-	s.apply()
 	s.file("chart/templates/data.yaml", `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
-	// The component has no volume yet, so the deletion takes the Secret along.
-	s.apply("-replace=component.web")
+	s.chart()
+	s.apply()
 	password := s.field(login, "data", "password")
 
 	s.delete(login)

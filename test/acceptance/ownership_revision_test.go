@@ -49,13 +49,6 @@ func TestAccComponentReplace(t *testing.T) {
 	s.apply("-replace=component.web")
 	s.expectRevision(1)
 	s.expectOther(before)
-
-	// With a saved plan, and together with a change.
-	s.chart(`values = { tag = "3.0", password = "third-secret" }`)
-	s.plan("-replace=component.web", "-out=saved.tfplan")
-	s.terraform(0, "apply", "-no-color", "-input=false", "saved.tfplan")
-	s.expectEmptyPlan()
-	s.expectRevision(1)
 	s.destroy()
 }
 

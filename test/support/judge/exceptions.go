@@ -27,6 +27,7 @@ const (
 	formerVersion          Exception = "If `apiVersion` changes, the old side has the fields of the former version."
 	defaultsFollow         Exception = "The plan does not list defaults that come or go with another change"
 	hooksContinue          Exception = "The next apply waits for a running hook, or continues with the failed one."
+	createFirstSkipsHooks  Exception = "With `create_before_destroy` and the same name, the apply may skip the hooks that it lists."
 	unchangedNotWritten    Exception = "If a dry run shows that a server-side apply would change nothing, the object is not written"
 	editDuringApply        Exception = "An edit during an apply is drift, and the apply warns. What admission or a controller sets during the apply is accepted"
 	defaultsStay           Exception = "Defaults that are still valid stay as stored, as with kubectl."

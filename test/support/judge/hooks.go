@@ -32,6 +32,8 @@ func (t *trial) whyNotRun(c *component, id ID) Exception {
 	switch {
 	case c.unfinished, len(t.warningsAbout(c).titled(titleResumes)) > 0:
 		return hooksContinue
+	case c.action == replaceFirst && len(c.names) == 1:
+		return createFirstSkipsHooks
 	case entryAdopts.MatchString(c.entryOf(id)) && !t.isFinishedHook(id):
 		return adoptedJobStays
 	case slices.Contains(updatedKinds, id.Kind):

@@ -317,7 +317,9 @@ func TestHooks(t *testing.T) {
 		"Helm has left it behind": {
 			changes: adopted, details: hook, before: "metadata: {annotations: {helm.sh/hook: x}}, status: {completionTime: x}", after: exists, writes: "u", finding: notRun,
 		},
-		"a failed apply began it": {details: hook, more: `~ status = "Error" -> "Ready"`, before: exists, after: exists, excused: hooksContinue},
+		"a replacement creates first": {symbol: "+/-", details: hook, before: exists, after: exists, excused: createFirstSkipsHooks},
+		"a replacement deletes first": {symbol: "-/+", details: hook, finding: notRun},
+		"a failed apply began it":     {details: hook, more: `~ status = "Error" -> "Ready"`, before: exists, after: exists, excused: hooksContinue},
 		"the apply's overview has it": {
 			changes: unknownChanges, applied: "W: x\nOverview: 1\nHooks:\n  pre-upgrade: Job migrate, with 2 other objects", before: exists, after: exists, finding: notRun,
 		},

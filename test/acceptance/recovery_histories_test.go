@@ -76,7 +76,7 @@ func newMishapHistory(t *testing.T, drawn plot, details plotDetails) *mishapHist
 	return h
 }
 
-// play ends each history with a repair and a destroy, in the order that its command leaves open.
+// play ends each history with a repair, a destroy, and the destroy of the Namespace.
 func (h *mishapHistory) play() {
 	h.begin()
 	h.suffer(h.plot.first)
@@ -84,7 +84,11 @@ func (h *mishapHistory) play() {
 	h.runCommand()
 
 	h.settle()
-	if h.plot.command != destroyCommand {
-		h.destroyAll()
+	h.destroyAll()
+
+	var markedToKeep []string
+	if h.details.keepsLogin {
+		markedToKeep = append(markedToKeep, mishapLogin)
 	}
+	h.destroyNamespace(markedToKeep...)
 }

@@ -1,6 +1,9 @@
 package engine_test
 
-import "math/rand/v2"
+import (
+	"math/rand/v2"
+	"slices"
+)
 
 // drawDatabaseSteps returns an installation, some further steps, and a destroy.
 func drawDatabaseSteps(seed uint64) []databaseStep {
@@ -35,5 +38,23 @@ func drawDatabaseSteps(seed uint64) []databaseStep {
 	// Dice of their own keep the rest of a history the same for each seed.
 	databaseDice{rand.New(rand.NewPCG(seed, 1))}.addCustom(steps)
 	databaseDice{rand.New(rand.NewPCG(seed, 2))}.addApp(steps)
+	return withRevert(steps, seed%3 == 0)
+}
+
+// withRevert brings the database back before the last step if it is pruned by then. With prunes, it first prunes a
+// database that is still there, because the dice rarely do.
+func withRevert(steps []databaseStep, prunes bool) []databaseStep {
+	last := len(steps) - 1
+	running := databaseStep{config: steps[last].config}
+	running.config.pruned = false
+	pruned := running
+	pruned.config.pruned = true
+
+	switch {
+	case steps[last].config.pruned:
+		return slices.Insert(steps, last, running)
+	case prunes:
+		return slices.Insert(steps, last, pruned, running)
+	}
 	return steps
 }

@@ -29,6 +29,7 @@ import (
 //   - An object of others that vanishes was named by the plan of that run, or has no data and has lost its owner.
 //   - A finalizer finds its account and its Secret.
 //   - After a mishap, the same command finishes the removal.
+//   - If the Namespace stays, only data and the objects of others block its destroy.
 //
 // COMPONENT_TEST_SEED plays one history again.
 func TestRemovalsInRandomHistories(t *testing.T) {
@@ -43,6 +44,9 @@ func TestRemovalsInRandomHistories(t *testing.T) {
 			t.Logf("COMPONENT_TEST_SEED=%d: %+v", seed, h.script)
 			h.install()
 			h.play()
+			if !h.script.namespace && !t.Failed() {
+				h.destroyRest()
+			}
 		})
 	}
 }
@@ -193,6 +197,18 @@ func (h *removalHistory) play() {
 			h.Errorf("%s is left", b.id)
 		}
 	}
+}
+
+// destroyRest destroys the component if it was only pruned, and then the Namespace that it has not had.
+func (h *removalHistory) destroyRest() {
+	h.process()
+	h.mustDestroy()
+
+	var left []string
+	for _, b := range h.present {
+		left = append(left, h.key(b.id))
+	}
+	h.destroyNamespace(h.namespace+"-own", left...)
 }
 
 // blocks reports whether the removal cannot succeed beside an object. Without the Namespace, only a kept claim of

@@ -31,7 +31,7 @@ import (
 // the same few objects: they create, adopt, release, move and destroy them, lose their
 // record or their state, and are killed after any write. A simple model says who owns
 // what. No object that existed before is ever deleted, nor one that another component
-// owns or gets.
+// owns or gets. In the end, only what the model knows of blocks the destroy of the Namespace.
 //
 // COMPONENT_TEST_SEED plays one history again.
 func TestOwnershipInRandomHistories(t *testing.T) {
@@ -47,6 +47,7 @@ func TestOwnershipInRandomHistories(t *testing.T) {
 	}
 	var mu sync.Mutex
 	totals := map[string]int{}
+	var left []string
 	t.Run("seeds", func(t *testing.T) {
 		for _, seed := range seeds {
 			t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
@@ -55,6 +56,7 @@ func TestOwnershipInRandomHistories(t *testing.T) {
 				h.play()
 				mu.Lock()
 				defer mu.Unlock()
+				left = append(left, h.left()...)
 				for what, n := range h.counts {
 					totals[what] += n
 				}
@@ -62,6 +64,22 @@ func TestOwnershipInRandomHistories(t *testing.T) {
 		}
 	})
 	t.Logf("%d histories: %v", len(seeds), totals)
+	if !t.Failed() {
+		shared.destroyNamespace(shared.namespace, left...)
+	}
+}
+
+// left returns what outlasts a history because it was orphaned, belongs to others, or has a component that no
+// state knows, or whose destroy was killed.
+func (h *history) left() []string {
+	ids := slices.Collect(maps.Keys(h.things))
+	for _, m := range h.members {
+		ids = append(ids, ownOf(m))
+		if m.recorded {
+			ids = append(ids, "Secret/component."+m.component.Name)
+		}
+	}
+	return ids
 }
 
 // life is a process of the provider, as the connection sees it. It ends after a

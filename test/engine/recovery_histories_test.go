@@ -41,6 +41,8 @@ func TestHistoriesOfRecovery(t *testing.T) {
 			h.component.Stopped = false
 			h.chart.version += random.IntN(2)
 			h.applyAndCheck()
+			h.mustDestroy()
+			h.destroyNamespace(h.namespace)
 		})
 	}
 }

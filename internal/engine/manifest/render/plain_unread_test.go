@@ -28,7 +28,7 @@ func protectors(out *spec.Output, removed object.Manifest) (problems []string) {
 const (
 	bindingInJSON = `{"roleRef": {"kind": "Role", "name": "reader"}, "apiVersion": "rbac.authorization.k8s.io/v1", ` +
 		`"metadata": {"labels": {"name": "other"}, "name": "team"}, "kind": "RoleBinding"}`
-	podInJSON = `{"kind": "Pod", "metadata": {"name": "web"}, "spec": {"containers": [{"name": "app"}]}, "apiVersion": "v1"}`
+	podInJSON = `{"kind": "Pod", "metadata": {"name": "web", "namespace": "n"}, "spec": {"containers": [{"name": "app"}]}, "apiVersion": "v1"}`
 )
 
 // isValidByKubectl reports whether each document of a text parses, and has objects with apiVersion, kind and name.
@@ -147,7 +147,7 @@ func TestWhichFilesProtectARemovedObject(t *testing.T) {
 		"another ConfigMap in YAML has a typo": {"x.YAML", configMap("other") + "data: [\n", false},
 		"another kind of that name has a typo": {"x.json", withoutComma(podInJSON), false},
 		"another kind is cut off":              {"x.json", podInJSON[:30], false},
-		"a valid neighbour has a comma more":   {"x.json", strings.TrimSuffix(configMapInJSON("b"), "}") + ",}", false},
+		"a valid neighbour has a comma more":   {"x.json", strings.TrimSuffix(configMapInJSON("b"), "}") + `, "data": {"a": "\"web"},}`, false},
 		"a cloud has the fields of a manifest": {"x.json", `{"apiVersion": "2019-04-01", "kind": "StorageV2", "name": "web"}`, false},
 		"that file has a typo":                 {"x.json", `{"apiVersion": "2019-04-01", "kind": "StorageV2" "name": "web"}`, false},
 		"Grafana has a version":                {"x.YAML", "apiVersion: 1\ndatasources: []\n", false},

@@ -69,9 +69,10 @@ func examine(src tree.Tree, file string, hasNote bool, deployed []object.ID) (fo
 		if hasNote {
 			objects = remainsInYAML(string(text))
 		}
+	case len(deployed) > 0 && !lacksQuote(text):
+		// The parser of YAML has accepted the text, as with a comma too many. But it would read a value that has lost
+		// a quote as another name or kind.
 	case bytes.Contains(text, []byte("apiVersion")):
-		// This also applies if the parser of YAML has accepted the text. It reads a value that has lost a quote as
-		// another name or kind.
 		found.Text = string(text)
 	}
 
@@ -80,3 +81,8 @@ func examine(src tree.Tree, file string, hasNote bool, deployed []object.ID) (fo
 	})
 	return found
 }
+
+var escapes = strings.NewReplacer(`\\`, "", `\"`, "")
+
+// lacksQuote reports whether the quotes of a text in JSON do not come in pairs.
+func lacksQuote(text []byte) bool { return strings.Count(escapes.Replace(string(text)), `"`)%2 == 1 }

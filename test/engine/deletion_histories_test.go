@@ -61,8 +61,6 @@ type removalHistory struct {
 	present []bystander
 }
 
-const claimOfSet = "PersistentVolumeClaim/data-db-0"
-
 // key completes an ID of the script.
 func (h *removalHistory) key(id string) string {
 	kind, name, _ := strings.Cut(id, "/")

@@ -217,6 +217,7 @@ func (d databaseDice) mishap() mishap {
 
 const (
 	historySet    = "StatefulSet.apps/db"
+	claimOfSet    = "PersistentVolumeClaim/data-db-0"
 	historyGroup  = "history.example"
 	historyCustom = "Database." + historyGroup + "/orders"
 )

@@ -31,6 +31,20 @@ func (s *story) planTainted() *plan.Plan {
 	return planned
 }
 
+// replaceWithItsPolicy deletes and creates the component. The deletion knows its adoption policy, as from the state.
+func (s *story) replaceWithItsPolicy() {
+	s.Helper()
+	_, err := s.runDeletion(s.Context(), engine.Deletion{
+		Identity: s.identity(),
+		Prior:    *s.prior,
+		Timeout:  patience,
+		Adoption: s.component.Defaults.Adoption,
+	})
+	s.must(err)
+	s.prior = nil
+	s.mustApply()
+}
+
 func TestOnlyAReplacementWithALookupHidesItsObjects(t *testing.T) {
 	t.Parallel()
 	replace := func(s *story) *plan.Plan {
@@ -137,6 +151,25 @@ func TestAReplacementRefusesAHookThatAnotherComponentHasTaken(t *testing.T) {
 	s.wantError(err, "ServiceAccount/NAMESPACE/runner", "NAMESPACE/other")
 }
 
+func TestAReplacementRunsAKeptJobAgainUnderAnyAdoptionPolicy(t *testing.T) {
+	t.Parallel()
+	const job = "Job.batch/migrate"
+	for _, adoption := range []component.AdoptionPolicy{component.AdoptNever, component.AdoptIfUnowned} {
+		t.Run(string(adoption), func(t *testing.T) {
+			t.Parallel()
+			s := newRig(t).chartStory("c", settings+hookJob("migrate", "pre-install,pre-upgrade", ", helm.sh/resource-policy: keep"))
+			s.component.Defaults.Adoption = adoption
+			s.mustApply()
+			before := s.mustLive(job).GetUID()
+
+			s.replaceWithItsPolicy()
+			if s.mustLive(job).GetUID() == before {
+				t.Error("the Job has not run again")
+			}
+		})
+	}
+}
+
 func TestWhoseOrphanedClaimIsAfterAReplacement(t *testing.T) {
 	t.Parallel()
 	const claim = "PersistentVolumeClaim/data"
@@ -158,15 +191,7 @@ func TestWhoseOrphanedClaimIsAfterAReplacement(t *testing.T) {
 
 			// The second replacement finds what the first one has handed over.
 			for range 2 {
-				_, err := s.runDeletion(t.Context(), engine.Deletion{
-					Identity: s.identity(),
-					Prior:    *s.prior,
-					Timeout:  patience,
-					Adoption: test.adoption,
-				})
-				s.must(err)
-				s.prior = nil
-				s.mustApply()
+				s.replaceWithItsPolicy()
 				s.compare(uid, s.mustLive(claim).GetUID())
 			}
 
@@ -203,4 +228,20 @@ func TestATaintedComponentThatHasNeverRunIsReplaced(t *testing.T) {
 	s.deleteUnplanned()
 	s.nextProcess()
 	s.wantConsistent(first, s.mustPlan())
+}
+
+func TestAKeptDeleteHookStopsNoLaterReplacement(t *testing.T) {
+	t.Parallel()
+	const keep = ", helm.sh/resource-policy: keep"
+	s := newRig(t).chartStory("c", settings+hookJob("dump", "pre-delete", keep)+hookJob("clean", "post-delete", keep)+
+		"---\n{apiVersion: v1, kind: ServiceAccount, metadata: {name: cleaner, annotations: {helm.sh/hook: post-delete"+keep+"}}}")
+	s.component.Defaults.Adoption = component.AdoptNever
+	s.mustApply()
+	s.replaceWithItsPolicy()
+	before := s.mustLive("Job.batch/clean").GetUID()
+
+	s.replaceWithItsPolicy()
+	if s.mustLive("Job.batch/clean").GetUID() == before {
+		t.Error("the Job has not run again")
+	}
 }

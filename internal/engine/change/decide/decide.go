@@ -89,8 +89,8 @@ func On(s Situation) Action {
 	case Completed(s):
 		// A Job that has done its work and was deleted must not be created again.
 		return Keep
-	case s.DisownedForSuccessor && s.Ownership == component.Unowned:
-		// The data was left for this component, so it is adopted even if the adoption policy is "never".
+	case s.DisownedForSuccessor && s.Ownership == component.Unowned && !replacesLeftover(s):
+		// The object was left for this component, so it is adopted even if the adoption policy is "never".
 		return Adopt
 	}
 
@@ -139,9 +139,11 @@ func onPatch(s Situation) Action {
 
 // replacesLeftover reports whether a hook that has to run deletes the finished Job or Pod that Helm has
 // left under its name. Adopting that would not run the hook. No other adoption deletes an object. The hook must
-// be one that is recreated for each run. The adoption policy "never" forbids this, as it forbids an adoption.
+// be one that is recreated for each run. The adoption policy "never" forbids this, as it forbids an adoption,
+// unless a replaced component has left the hook for this one.
 func replacesLeftover(s Situation) bool {
-	return s.Leftover && s.Rerun && updatesByRecreating(s) && s.Policies.Adoption != component.AdoptNever
+	mayTake := s.Policies.Adoption != component.AdoptNever || s.DisownedForSuccessor
+	return s.Leftover && s.Rerun && updatesByRecreating(s) && mayTake
 }
 
 // adoptUnless returns Refuse if the adoption is refused, else Adopt.

@@ -409,6 +409,9 @@ func TestOnlyADueHookReplacesWhatHelmHasLeft(t *testing.T) {
 		"the hook does not run in this apply":   {func(s *Situation) { s.Rerun = false }, Adopt},
 		"the hook is updated in place":          {func(s *Situation) { s.Policies.Update = component.UpdateSSAOverride }, Adopt},
 		"the user forbids adoptions":            {func(s *Situation) { s.Policies.Adoption = component.AdoptNever }, Refuse},
+		"but a replaced component has left it": {
+			func(s *Situation) { s.Policies.Adoption, s.DisownedForSuccessor = component.AdoptNever, true }, Recreate,
+		},
 	})
 }
 

@@ -17,7 +17,7 @@ import (
 // uses OpenTofu.
 func TestAccDrawnReplacements(t *testing.T) {
 	acceptance(t)
-	for _, seed := range testneed.Seeds(200, 4, 9, 10, 12, 16, 58, 74, 442371484) {
+	for _, seed := range testneed.Seeds(200, 4, 9, 10, 12, 16, 58, 74, 442371484, 963632908) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			s := newStory(t, "replaced")
 			if seed%10 == 0 {

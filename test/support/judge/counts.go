@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // outcome is what an apply does to an object.
@@ -81,12 +82,18 @@ func (t *trial) outcomesOf(c *component, id ID, object States) []outcome {
 		return []outcome{created}
 	case entryAdopts.MatchString(entry):
 		return []outcome{adopted}
-	case entryRecreates.MatchString(entry) && object.Before != nil && mark(object.Before, ownerMark) == "":
-		return []outcome{created, written} // It replaces a hook that Helm has left behind.
+	case entryRecreates.MatchString(entry) && wasLeftBehind(object):
+		return []outcome{created, written} // It replaces a hook that Helm or a former component has left behind.
 	case entryWrites.MatchString(entry):
 		return []outcome{written}
 	}
 	return t.outcomesInCluster(c, id, object)
+}
+
+// wasLeftBehind reports whether an object has existed without an owner. A replaced component notes that it has left it.
+func wasLeftBehind(object States) bool {
+	owner := mark(object.Before, ownerMark)
+	return object.Before != nil && (owner == "" || strings.HasPrefix(owner, "released by "))
 }
 
 // outcomesInCluster is for an object that leaves its component, or only gets new version labels.

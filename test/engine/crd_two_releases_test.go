@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
 // twoReleasesWithOneCRD installs a chart with crds/ twice, and imports both releases. Each has its own process.
@@ -13,7 +12,7 @@ func twoReleasesWithOneCRD(t *testing.T) (first, second helmRelease) {
 	first = newHelmRelease(t, "helm3", "")
 	first.ships(first.queueDefinition("Namespaced", ""), releasedMaps("app"))
 	second = helmRelease{newRig(t).story("c", ""), first.program}
-	second.component.Source = source.Files(maps.Clone(first.chart()))
+	second.component.Source = maps.Clone(first.chart())
 	for _, s := range []helmRelease{first, second} {
 		s.must(s.upgrade())
 		s.importIt()

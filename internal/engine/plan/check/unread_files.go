@@ -30,7 +30,7 @@ func (f *findings) refuseRemovalsByUnreadFiles() (problems []error) {
 			Title: "A file that cannot be read would remove an object",
 			Err: fmt.Errorf("the object is no longer among the manifests, but it may be in a file with a mistake. %s",
 				file.Problem),
-			Advice: "Correct that file. If you want to remove its objects, or if it is no manifest, " +
+			Advice: "Correct that file. If it is not a manifest, or you no longer need its objects, " +
 				"delete it or add .off to its name.",
 		})
 	}

@@ -12,9 +12,18 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// contentLines returns the lines about the objects of others in a deleted Namespace or CRD. It names those that block
-// the deletion, those that may block it, those that are deleted along, and the kinds that could not be listed.
+// contentLines returns the lines about the objects of others in a deleted Namespace or CRD. It names those that are
+// deleted along, those that block the deletion, those that may block it, and the kinds that could not be listed.
 func contentLines(content safeguard.Content) (lines []string) {
+	// These lines continue the one above them, "with all objects in it", so no advice may come between.
+	for _, taken := range content.NamedLosses {
+		line := fmt.Sprintf("   including %s   written by %s", taken.Name, strings.Join(taken.Writers, ", "))
+		if taken.Owner != "" {
+			line += "; owned by " + taken.Owner
+		}
+		lines = append(lines, line)
+	}
+
 	if n := len(content.Obstacles); n > 0 {
 		lines = append(lines,
 			fmt.Sprintf("   %s in the way: %s",
@@ -28,14 +37,6 @@ func contentLines(content safeguard.Content) (lines []string) {
 			fmt.Sprintf("   %s may be removed by a controller during the deletion: %s",
 				phrase.Counted(n, "object", "objects"), strings.Join(content.Deferred, ", ")),
 			" Otherwise, the apply deletes the component's other objects, keeps the namespace, and fails.")
-	}
-
-	for _, taken := range content.NamedLosses {
-		line := fmt.Sprintf("   including %s   written by %s", taken.Name, strings.Join(taken.Writers, ", "))
-		if taken.Owner != "" {
-			line += "; owned by " + taken.Owner
-		}
-		lines = append(lines, line)
 	}
 
 	if n := len(content.Unlisted); n > 0 {

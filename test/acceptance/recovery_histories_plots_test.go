@@ -149,10 +149,6 @@ func drawMishaps(seed uint64) (plot, plotDetails) {
 	}
 }
 
-func drawOneOf[T ~string](random *rand.Rand, choices ...T) T {
-	return choices[random.IntN(len(choices))]
-}
-
 // pairs names the values of each two fields.
 func (p plot) pairs() (all []string) {
 	values := []string{

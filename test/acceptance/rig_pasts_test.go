@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"runtime"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -92,4 +93,8 @@ func (s *story) applyApproved() string {
 	s.applySaved(0)
 	s.expectEmptyPlan()
 	return said
+}
+
+func drawOneOf[T ~string](random *rand.Rand, choices ...T) T {
+	return choices[random.IntN(len(choices))]
 }

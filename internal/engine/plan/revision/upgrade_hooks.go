@@ -14,7 +14,7 @@ import (
 // With Helm, such a hook sees the cluster before its upgrade. What it would see afterwards, such as the new image or
 // the address of a restarted pod, must not begin another upgrade, and repeat a migration.
 func withoutUpgradeHooks(v preview.Preview) (_ preview.Preview, ok bool) {
-	if !hasFinishedItsHooks(v) || v.Desired.Renewed != nil {
+	if !lookupsMayChangeHooks(v) || !hasFinishedItsHooks(v) || v.Desired.Renewed != nil {
 		return v, false
 	}
 
@@ -31,15 +31,20 @@ func withoutUpgradeHooks(v preview.Preview) (_ preview.Preview, ok bool) {
 	return v, v.IsRecordedRevision()
 }
 
+// lookupsMayChangeHooks reports whether lookups can explain why the upgrade hooks differ from the recorded ones.
+func lookupsMayChangeHooks(v preview.Preview) bool {
+	// An installation only has such hooks if a lookup has made it render as an upgrade, which need not look again.
+	// After a repair of drift, only the revision still shows that it was an installation.
+	isInstallation := v.Baseline.Prior.Private.Install || v.Release.Revision == 1
+	return v.Desired.Rendered.LookedUp || isInstallation
+}
+
 // hasFinishedItsHooks reports whether all hooks have run for the current chart and inputs.
 func hasFinishedItsHooks(v preview.Preview) bool {
 	base := v.Baseline
 	rendered := v.Desired.Rendered
 	if base.IsHelmRelease() {
-		// Helm records only the version, and a chart in a folder can change without it. So a hook that differs
-		// counts, unless a lookup explains that, or Helm has rendered the release as an installation.
-		hasOtherView := rendered.LookedUp || base.Prior.Private.Install
-		return hasOtherView && v.Request().IsSameRelease(rendered) && !record.IsUnfinishedUpgrade(base.Record)
+		return v.Request().IsSameRelease(rendered) && !record.IsUnfinishedUpgrade(base.Record)
 	}
 
 	isOwnChart := rendered.Chart && base.HasOwnRecord() && !base.IsTakingOver()

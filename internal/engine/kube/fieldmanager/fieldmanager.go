@@ -11,6 +11,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // Role is what a field manager is to the provider.
@@ -101,7 +103,7 @@ func (r Roles) IsEmbeddedHelm(entry metav1.ManagedFieldsEntry) bool {
 
 // OwnsReleaseName reports whether an entry manages the annotation that names a Helm release.
 func OwnsReleaseName(entry metav1.ManagedFieldsEntry) bool {
-	const annotation = "meta.helm.sh/release-name"
+	const annotation = object.ReleaseNameAnnotation
 	if entry.FieldsV1 == nil {
 		return false
 	}

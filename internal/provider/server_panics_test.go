@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 
@@ -21,7 +22,9 @@ import (
 )
 
 // panickingServer has no framework behind it, so that each request meets a nil pointer.
-func panickingServer() *server { return &server{secrets: redact.New()} }
+func panickingServer() *server {
+	return &server{secrets: redact.New(), walks: &atomic.Pointer[walks]{}}
+}
 
 func TestEachRequestAnswersAPanicWithAnError(t *testing.T) {
 	t.Parallel()

@@ -23,8 +23,8 @@ func TestAccRemovedBlockNamesALateClaim(t *testing.T) {
 	h.expectGone(dataOwner)
 }
 
-// Terraform plans the deletion of a deposed instance again while it applies a saved plan.
-func TestAccDeposedInstanceKeepsAClaimThatIsNewerThanThePlan(t *testing.T) {
+// deposedOwnerWithoutClaim leaves the component of [ownerWithoutClaim] deposed.
+func deposedOwnerWithoutClaim(t *testing.T) *dataHistory {
 	h := ownerWithoutClaim(t, createFirst)
 	h.replace("main.tf", `name      = "web"`, `name      = "shop"`)
 	h.replace("manifests/app.yaml", "orders", "carts")
@@ -34,6 +34,12 @@ func TestAccDeposedInstanceKeepsAClaimThatIsNewerThanThePlan(t *testing.T) {
 }`)
 	h.applyFails()
 	h.removeFile("fails.tf")
+	return h
+}
+
+// Terraform plans the deletion of a deposed instance again while it applies a saved plan.
+func TestAccDeposedInstanceKeepsAClaimThatIsNewerThanThePlan(t *testing.T) {
+	h := deposedOwnerWithoutClaim(t)
 	h.expectSays(h.plan("-out=saved.tfplan"), "deposed")
 	h.operate()
 	h.expectSays(h.applySaved(0), "stays in the cluster")

@@ -89,7 +89,7 @@ func (o *owners) checkCreate(change *decide.Change) error {
 
 	at := moves.ObjectOf(o.Owner, change.ID)
 	takesFromOthers := change.Policies.Adoption == component.AdoptAlways
-	if takesFromOthers && o.Peers.Moves.Gainer(at, o.Owner.ID) != "" {
+	if takesFromOthers && o.Peers.Moves.OtherMayCreate(at, o.Owner.ID) {
 		change.AtPlan.Takeover.CreateOrAdopt = true // The other component may create it first.
 	}
 

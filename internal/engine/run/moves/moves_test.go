@@ -44,6 +44,84 @@ func TestTheFirstCreatorIsRemembered(t *testing.T) {
 	}
 }
 
+func TestPlansOfSeveralRunsMayCreateTheSameObject(t *testing.T) {
+	tracker, at := New(), ObjectOf(web, settings)
+	tracker.LeaveCreatesToApply()
+	if first, second := tracker.Create(at, web.ID), tracker.Create(at, api.ID); first != web.ID || second != api.ID {
+		t.Errorf("the first creator is %q, and then %q", first, second)
+	}
+}
+
+func TestAnOutdatedGainStillMovesButCreatesNothing(t *testing.T) {
+	for name, gain := range map[string]func(*Tracker, Object, string){"gain": (*Tracker).Gain, "share": (*Tracker).Share} {
+		tracker, at := New(), ObjectOf(web, settings)
+		gain(tracker, at, api.ID)
+		if !tracker.OtherMayCreate(at, web.ID) || tracker.OtherMayCreate(at, api.ID) {
+			t.Errorf("a %s does not count just for other components", name)
+		}
+
+		tracker.OutdateCreates()
+		if tracker.OtherMayCreate(at, web.ID) || tracker.Gainer(at, web.ID) != api.ID {
+			t.Errorf("an outdated %s does not count just for moves", name)
+		}
+
+		gain(tracker, at, api.ID)
+		if !tracker.OtherMayCreate(at, web.ID) {
+			t.Errorf("a repeated %s does not count", name)
+		}
+	}
+}
+
+// terraform test plans again after an apply, and after a plan that it never applies.
+func TestWhichGainsALaterPlanFinds(t *testing.T) {
+	for name, c := range map[string]struct {
+		end func(*Tracker)
+		// run is that of the process that ends, which is the gainer itself if it is empty.
+		run, want string
+	}{
+		"the plan's own process withdraws":   {(*Tracker).Withdraw, "", ""},
+		"an alias withdraws":                 {(*Tracker).Withdraw, "run", api.ID},
+		"another process of the run applies": {(*Tracker).StopSharing, "run", ""},
+		"another run applies":                {(*Tracker).StopSharing, "run2", api.ID},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir, at := t.TempDir(), ObjectOf(web, settings)
+			processOf := func(run string) *Tracker {
+				process := New()
+				process.Journal = hint.OpenJournal(dir, run)
+				t.Cleanup(process.Withdraw)
+				return process
+			}
+
+			ending := processOf("run")
+			ending.Gain(at, api.ID)
+			if c.run != "" {
+				ending = processOf(c.run)
+			}
+			c.end(ending)
+
+			if gainer := processOf("run").ForeignGainer(at); gainer != c.want {
+				t.Errorf("the gainer is %q, want %q", gainer, c.want)
+			}
+		})
+	}
+}
+
+// In terraform test, the process of an alias outlives the applies of the others.
+func TestAProcessStillSharesAfterAnotherHasApplied(t *testing.T) {
+	dir, at := t.TempDir(), ObjectOf(web, settings)
+	alias, applying, later := New(), New(), New()
+	for _, process := range []*Tracker{alias, applying, later} {
+		process.Journal = hint.OpenJournal(dir, "run")
+	}
+
+	applying.StopSharing()
+	alias.Gain(at, api.ID)
+	if own, other := alias.ForeignGainer(at), later.ForeignGainer(at); own != "" || other != api.ID {
+		t.Errorf("the foreign gainer is %q for its own process, and %q for the other", own, other)
+	}
+}
+
 func TestProcessesOfARunShareTheirMoves(t *testing.T) {
 	dir, at := t.TempDir(), ObjectOf(web, settings)
 	gaining, losing := New(), New()

@@ -14,7 +14,7 @@ func (m *Tracker) Share(at Object, owner string) {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.passes.ownGains[gain{at, owner}] = true
+	m.noteOwnGain(gain{at, owner})
 
 	// The other processes need to hear of it only once.
 	if !m.shares[gain{at, owner}] {

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/open-policy-agent/opa/v1/ast"
 	"github.com/open-policy-agent/opa/v1/rego"
 
 	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
@@ -169,6 +170,46 @@ func TestPolicies(t *testing.T) {
 	w.expect("warn", []string{
 		"component.web: downtime is known only after the apply", "component.web: the objects are known only after the apply",
 	}, variables...)
+}
+
+// A service that runs the policies may wrap the plan. No rule would match an unknown form, which must not count as a pass.
+func TestPoliciesKnowTheirInput(t *testing.T) {
+	const plan = `{"format_version": "1.2", "planned_values": {}, "resource_changes": [{
+		"address": "component.web", "type": "component", "mode": "managed",
+		"change": {"actions": ["delete"], "before": {"objects": {"PersistentVolumeClaim/shop/data": "{}"}}}}]}`
+	loss := []string{"component.web: PersistentVolumeClaim/shop/data would leave the component"}
+	unknown := []string{"the input is not a plan in the format of terraform show -json"}
+
+	w := &workspace{data: []string{filepath.Join(examples, "policies", "policy")}}
+	for name, c := range map[string]struct {
+		input string
+		want  []string
+	}{
+		"the plan itself":            {plan, loss},
+		"the input of HCP Terraform": {`{"plan": ` + plan + `, "run": {"id": "run-1"}}`, loss},
+		"a plan without resources":   {`{"format_version": "1.2", "planned_values": {"root_module": {}}}`, nil},
+		"a plan under another key":   {`{"tfplan": ` + plan + `, "tfrun": {}}`, unknown},
+		"a run without a plan":       {`{"plan": null, "run": {"id": "run-1"}}`, unknown},
+		"a state instead of a plan":  {`{"format_version": "1.0", "values": {"root_module": {}}}`, unknown},
+		"a list of plans":            {`[` + plan + `]`, unknown},
+		"values without a format":    {`{"planned_values": {}}`, unknown},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w.T = t
+			if got := w.verdictsOn(c.input, "deny"); !slices.Equal(got, c.want) {
+				t.Errorf("deny says %q, want %q", got, c.want)
+			}
+		})
+	}
+}
+
+// HCP Terraform also offers versions of OPA that read the former syntax.
+func TestPoliciesParseAsRegoV0(t *testing.T) {
+	policies := rego.Load([]string{filepath.Join(examples, "policies", "policy")}, nil)
+	query := rego.New(rego.Query("data.component.deny"), policies, rego.SetRegoVersion(ast.RegoV0))
+	if _, err := query.PrepareForEval(t.Context()); err != nil {
+		t.Error(err)
+	}
 }
 
 // The tests of the example pass, and fail if the module passes no log level on.

@@ -1,9 +1,23 @@
 # Rules for the Kubernetes objects of a plan. The input is a saved plan, printed by terraform show -json.
 package component
 
+import rego.v1
+
+# HCP Terraform passes the plan under the key "plan".
+plan := object.get(input, "plan", input)
+
+# No other rule would match such an input, so each plan would pass.
+deny contains "the input is not a plan in the format of terraform show -json" if not is_plan
+
+# A state has a format_version, too.
+is_plan if {
+	plan.format_version
+	plan.planned_values
+}
+
 # The components that the plan manages.
 components contains change if {
-	some change in input.resource_changes
+	some change in plan.resource_changes
 	change.type == "component"
 	change.mode == "managed"
 }

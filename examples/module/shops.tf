@@ -11,6 +11,11 @@ variable "kubeconfig" {
   default = "~/.kube/config"
 }
 
+variable "password_revision" {
+  type    = number
+  default = 1
+}
+
 provider "component" {
   concise_plans = true
 
@@ -27,6 +32,7 @@ module "shop" {
     production = { replicas = 3 }
   }
 
-  namespace = "shop-${each.key}"
-  values    = each.value
+  namespace         = "shop-${each.key}"
+  values            = each.value
+  password_revision = var.password_revision
 }

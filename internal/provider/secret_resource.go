@@ -42,7 +42,8 @@ func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, re
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Reads a value of a component's Secret, such as a generated password. Neither plan nor state contains it. " +
 			"If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the example. " +
-			"Terraform also reads it for a destroy. If the Secret was deleted, apply the component first.",
+			"Terraform also reads it for a destroy. If the Secret was deleted, apply the component first. " +
+			"For modules, see [Return an address or a password](../guides/modules.md#return-an-address-or-a-password).",
 		Attributes: map[string]schema.Attribute{
 			"cluster":   cluster,
 			"namespace": namespace,

@@ -17,6 +17,12 @@ variable "values" {
   default     = {}
 }
 
+variable "password_revision" {
+  description = "Raise it for a new password."
+  type        = number
+  default     = 1
+}
+
 locals {
   source = { helm_chart = { path = "${path.module}/chart" } }
   values = [
@@ -30,4 +36,14 @@ resource "component" "shop" {
   namespace = var.namespace
   source    = local.source
   values    = local.values
+
+  regenerate = { "Secret/*/login" = var.password_revision }
+
+  post_build {
+    config_hash = true # restarts the pods for a new password
+  }
+
+  export = {
+    address = { object = "Service/${var.namespace}/shop", field = "/spec/clusterIP" }
+  }
 }

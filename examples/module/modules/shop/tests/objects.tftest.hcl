@@ -1,5 +1,6 @@
 override_resource {
   target = component.shop
+  values = { exports = { address = "10.0.0.7" } }
 }
 
 run "replicas_reach_the_deployment" {

@@ -32,8 +32,8 @@ const lastReleasedFormat = 14
 // laterReleases are further commits with that format.
 var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351", "dcd45890"}
 
-// conciseRelease has the current format. All its examples set concise_plans, so they also run without it.
-const conciseRelease = "37ccd1c5"
+// conciseReleases have the current format. All their examples set concise_plans, so they also run without it.
+var conciseReleases = []string{"37ccd1c5", "6d7a80b3"}
 
 // recreatingRelease recreates a ServiceAccount that is a hook.
 const recreatingRelease = "cd6a7dd"
@@ -53,7 +53,9 @@ func TestUpgrades(t *testing.T) {
 	for _, format := range releasedFormats {
 		releases[writers[format]] = format
 	}
-	releases[conciseRelease] = 15
+	for _, commit := range conciseReleases {
+		releases[commit] = 15
+	}
 
 	for commit, format := range releases {
 		t.Run(commit, func(t *testing.T) {
@@ -61,11 +63,13 @@ func TestUpgrades(t *testing.T) {
 			u.fromExamples(t, tree, earlier, format)
 		})
 	}
-	t.Run(conciseRelease+" without concise_plans", func(t *testing.T) {
-		tree, earlier := buildCommit(t, conciseRelease)
-		removeConcisePlans(t, filepath.Join(tree, "examples"))
-		u.fromExamples(t, tree, earlier, releases[conciseRelease])
-	})
+	for _, commit := range conciseReleases {
+		t.Run(commit+" without concise_plans", func(t *testing.T) {
+			tree, earlier := buildCommit(t, commit)
+			removeConcisePlans(t, filepath.Join(tree, "examples"))
+			u.fromExamples(t, tree, earlier, releases[commit])
+		})
+	}
 }
 
 // fromExamples applies each example in the files of a release with its provider, and continues with the current one.

@@ -29,7 +29,7 @@ updates:
         patterns: ["*"]
 
   - package-ecosystem: gomod
-    directories: [/test/monitoring, /test/policies, /tools, /tools/lint, /tools/tofu, /tools/vulnerabilities]
+    directories: [/test/monitoring, /test/policies, /tools, /tools/lint, /tools/terraform, /tools/tofu, /tools/vulnerabilities]
     schedule:
       interval: monthly
     commit-message:
@@ -38,6 +38,7 @@ updates:
       # go.mod marks the modules of tools as indirect.
       - dependency-type: direct
       - dependency-name: github.com/golangci/golangci-lint/v2
+      - dependency-name: github.com/hashicorp/terraform
       - dependency-name: github.com/hashicorp/terraform-plugin-docs
       - dependency-name: github.com/opentofu/opentofu
       - dependency-name: golang.org/x/vuln

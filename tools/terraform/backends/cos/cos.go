@@ -1,0 +1,7 @@
+// Package cos stands in for a backend that no test uses.
+package cos
+
+import "github.com/hashicorp/terraform/internal/backend"
+
+// New returns no backend.
+func New() backend.Backend { return nil }

@@ -376,10 +376,12 @@ func (a *applyRules) isOutsideOfWaves(rec *record.Record, item *record.Item, w s
 	isPurge := item.PurgeOrder != nil && w.deletes()
 	// The takeover of a Helm release first labels all objects, with a patch that has no kind.
 	labelsForTakeover := rec.Release != nil && bytes.HasPrefix(w.body, []byte(`{"metadata":`))
+	// A CRD gets its labels back right after the hook that has replaced it.
+	labelsAfterHook := rec.Chart && w.resource == "customresourcedefinitions" && bytes.HasPrefix(w.body, []byte(`{"metadata":`))
 	// The recreation of a StatefulSet that a killed run has begun is finished before the prune.
 	resumes := a.leaving[item.Key] && len(rec.PendingRecreations) > 0
 	// Replicas are set again after the prune of their autoscaler.
-	return a.hooks[item.Key] || isPurge || labelsForTakeover || resumes || w.onlyScales()
+	return a.hooks[item.Key] || isPurge || labelsForTakeover || labelsAfterHook || resumes || w.onlyScales()
 }
 
 // requireFinishedWave checks that the last save before a write has the objects of the previous wave as ready.

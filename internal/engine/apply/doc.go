@@ -29,6 +29,7 @@
 //   - Who carries out the steps of a wave? rollout.go, hooks.go, namespaces.go, discovery.go.
 //   - May the takeover of a Helm release begin, and how does it end? try_takeover.go, helm_release.go.
 //   - What returns after a hook has stopped or deleted it? after_hooks.go, restore/stopped.go.
+//   - Which work of a hook stays, and is no drift? hook_work.go, replaced_crds.go, edits.go.
 //   - When does a workload get its replicas if its autoscaler is removed? autoscalers.go.
 //   - What does the prune postpone, or delete in addition? needed.go, unwanted.go.
 //   - How does an apply end? finish.go, result.go, not_ready.go, grant.go.

@@ -8,5 +8,5 @@
 //  3. The apply corrects it as the cluster changes, as in [Change.CreateAbsent] and [Change.DecideAgain].
 //
 // decision.go has all ways in which an action is set, each named after its reason. findings.go has what the plan
-// finds out besides, which the apply only reads.
+// finds out besides, which the apply only reads. hook_rights.go guesses from the roles of a chart what its hooks do.
 package decide

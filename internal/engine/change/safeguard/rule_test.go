@@ -29,6 +29,8 @@ const (
 	project = "AppProject.argoproj.io/n/"
 	chart   = "HelmChart.source.toolkit.fluxcd.io/n/my-team-my-shop by:helm-controller by:source-controller"
 	release = "; HelmRelease.helm.toolkit.fluxcd.io/my-team/my-shop"
+
+	gatewayClass = "GatewayClass.gateway.networking.k8s.io/"
 )
 
 func TestOutcomesInANamespace(t *testing.T) {
@@ -114,8 +116,13 @@ func TestOutcomesOfInstances(t *testing.T) {
 		chart + release:                                      blocks,
 		chart + release + " own":                             derived,
 		chart + " by:kubectl" + release + " own":             blocks,
-		chart + " terminating" + release + " own":            awaited,
-		chart + release + " terminating":                     awaited,
+
+		gatewayClass + "consul by:consul-k8s-control-plane":                 namedLoss,
+		gatewayClass + "consul by:consul-k8s-control-plane by:kubectl-edit": blocks,
+		gatewayClass + "consul by:operator":                                 blocks,
+		gatewayClass + "other by:consul-k8s-control-plane":                  blocks,
+		chart + " terminating" + release + " own":                           awaited,
+		chart + release + " terminating":                                    awaited,
 	} {
 		if got := judgeScene(t, inCRD, scene); got != want {
 			t.Errorf("%s: got %s, want %s", scene, got, want)

@@ -48,7 +48,7 @@
 // Begin with preview.go, then values.go and changes.go.
 //
 //   - Which texts does the plan print? actions.go, details.go, overview.go, counts.go, long_texts.go, schemas.go.
-//   - Which hooks run, and in which waves are objects written? hooks.go, order.go.
+//   - Which hooks run, and in which waves are objects written? hooks.go, deleted_jobs.go, order.go.
 //   - Which data is lost? losses.go, approved_losses.go.
 //   - What stays although it is no longer rendered? still_used.go if the manifests use it, postponed.go if pods
 //     do, passwords.go if a volume does, and no_longer_rendered.go for hooks.

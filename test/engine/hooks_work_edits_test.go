@@ -1,0 +1,231 @@
+package engine_test
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+)
+
+const (
+	afterEachDeployment = "post-install,post-upgrade"
+	keptEditsTitle      = "keeps the edits of its hooks"
+)
+
+// errandStory is a chart with a ConfigMap that tells its version, a target, and a hook that works on the target.
+type errandStory struct {
+	*story
+	target errandTarget
+	hooks  string
+}
+
+func newErrandStory(t *testing.T, target errandTarget) *errandStory {
+	t.Parallel()
+	s := &errandStory{story: newRig(t).story("c", ""), target: target}
+	if target.isClusterWide {
+		s.leaves(s.named(target.id))
+	}
+	return s
+}
+
+func (s *errandStory) addHook(hook workingHook, work func(hookAccount) error) {
+	s.hooks += s.giveWork(hook, work)
+}
+
+// use selects a version of the chart. The manifest of the target stays the same.
+func (s *errandStory) use(version int) {
+	s.component.Source = errandChart{target: s.target, isInCRDs: s.target == errandCRD}.files(s.rig, version, s.hooks)
+}
+
+// deploy applies a version, after which the plan is empty. It returns the warnings of the apply.
+func (s *errandStory) deploy(version int) string {
+	s.Helper()
+	s.use(version)
+	return text(s.mustApply().Warnings)
+}
+
+func (s *errandStory) wantClosed(want bool) {
+	s.Helper()
+	if got := s.target.isClosed(s.mustLive(s.target.id)); got != want {
+		s.Errorf("the gate is closed: %t, want %t", got, want)
+	}
+}
+
+// withEnforcingHook returns a chart whose post- hook closes the gate of the target.
+func withEnforcingHook(t *testing.T, target errandTarget) *errandStory {
+	s := newErrandStory(t, target)
+	s.addHook(target.hook(afterEachDeployment, "get, patch"), target.closeGate)
+	return s
+}
+
+func TestAHookFailsIfItsRoleForbidsItsWork(t *testing.T) {
+	s := newErrandStory(t, errandConfigMap)
+	s.addHook(s.target.hook(afterEachDeployment, "get"), s.target.closeGate)
+	s.use(1)
+	_, err := s.apply()
+	s.wantError(err, "Job.batch/NAMESPACE/errand", "the Job failed")
+	s.wantClosed(false)
+}
+
+// SPIRE's webhook fails open during an upgrade. One hook opens it, and another closes it again.
+func TestAWebhookStaysAsItsHookHasLeftIt(t *testing.T) {
+	s := withEnforcingHook(t, errandWebhook)
+	opening := s.target.hook("pre-upgrade", "get, patch")
+	opening.name = "open"
+	s.addHook(opening, func(as hookAccount) error { return as.patch(s.target.id, s.target.gate, "Ignore") })
+
+	s.wantSays(s.deploy(1), keptEditsTitle, "failurePolicy (by kubectl-patch), while Job.batch/NAMESPACE/errand ran")
+	s.compare("", s.deploy(2))
+
+	// The reapply interval has passed at each apply. Neither of these runs a hook.
+	s.spare(unnoticed, s.target.id)
+	s.mustApply()
+	s.edit("ConfigMap/main", `{"data": {"version": "edited"}}`)
+	s.mustApply()
+	s.wantClosed(true)
+
+	s.involve(s.target.id)
+	s.mustDestroy()
+}
+
+func TestAKeptEditLastsUntilTheNextUpdateUnlessItIsIgnored(t *testing.T) {
+	s := newErrandStory(t, errandConfigMap)
+	s.addHook(s.target.hook(afterEachDeployment, "get, patch"), s.target.closeGate)
+	s.wantSays(s.deploy(1), "The object's next update resets them", "use ignore_fields")
+
+	s.edit(s.target.id, levelHotfix)
+	s.wantSays(s.plannedDetails(), "debug", "closed")
+	s.mustApply()
+	s.wantClosed(false)
+
+	s.component.IgnoreFields = component.FieldPaths{"ConfigMap/*/target": {s.target.gate}}
+	s.unannounced = []string{s.place(s.target.id)} // The field only leaves the state.
+	s.compare("", s.deploy(2))
+	s.edit(s.target.id, levelHotfix)
+	s.mustApply()
+	s.wantClosed(true)
+}
+
+func TestThePlanTellsIfTheReapplyIntervalResetsAKeptEdit(t *testing.T) {
+	s := withEnforcingHook(t, errandConfigMap)
+	s.deploy(1)
+
+	// The interval removes an added label, but only in an apply that has other work.
+	s.edit(s.target.id, `{"metadata": {"labels": {"added": "by-hand"}}}`)
+	s.edit("ConfigMap/main", `{"data": {"version": "edited"}}`)
+	s.wantSays(s.planWarnings(), "ConfigMap/NAMESPACE/target", ".data.gate")
+}
+
+func TestTheWarningAboutAKeptEditShowsNoSecret(t *testing.T) {
+	secret := errandSecret
+	secret.body = "apiVersion: v1, kind: Secret, stringData: {gate: wide-open}"
+	s := withEnforcingHook(t, secret)
+	said := s.deploy(1)
+	s.wantSays(said, keptEditsTitle, ".data.gate")
+	s.wantOmits(said, secret.closed, "tightly-shut", "wide-open", "d2lkZS1vcGVu")
+	s.mustApply()
+	s.wantClosed(true)
+}
+
+func TestAHotfixAroundAHookThatPatchesIsDrift(t *testing.T) {
+	t.Parallel()
+	for name, weight := range map[string]int{"before the hook": -5, "after the hook": 5} {
+		t.Run(name, func(t *testing.T) {
+			s := withEnforcingHook(t, errandConfigMap)
+			s.addHook(workingHook{name: "moment", events: "post-install", weight: weight}, func(hookAccount) error {
+				s.edit(s.target.id, levelHotfix)
+				return nil
+			})
+			s.use(1)
+			result, err := s.apply()
+			s.must(err)
+			s.wantSays(text(result.Warnings), "edited during the apply", "level")
+			s.wantOmits(text(result.Warnings), keptEditsTitle)
+			s.wantSays(s.plannedDetails(), "debug")
+		})
+	}
+
+	t.Run("after a saved plan", func(t *testing.T) {
+		s := newErrandStory(t, errandConfigMap)
+		s.addHook(s.target.hook("post-upgrade", "get, patch"), s.target.closeGate)
+		s.withinReapplyInterval()
+		s.deploy(1)
+
+		s.use(2)
+		saved := s.mustPlan()
+		s.edit(s.target.id, levelHotfix)
+		result, err := s.applyApproved(t.Context(), saved)
+		s.must(err)
+		s.wantOmits(text(result.Warnings), keptEditsTitle)
+		s.wantSays(s.plannedDetails(), "debug")
+	})
+}
+
+func TestAnEditDuringAHookIsKeptOnlyInTheObjectsOfItsRole(t *testing.T) {
+	s := newErrandStory(t, errandSecret)
+	s.addHook(s.target.hook(afterEachDeployment, "get, patch"), func(as hookAccount) error {
+		s.edit("ConfigMap/main", `{"data": {"version": "hotfix"}}`)
+		s.edit(s.target.id, levelHotfix)
+		return s.target.closeGate(as)
+	})
+	s.use(1)
+	result, err := s.apply()
+	s.must(err)
+	s.wantSays(titled(result.Warnings, keptEditsTitle), "Secret/NAMESPACE/target", "level", "kubectl-edit")
+	s.wantSays(titled(result.Warnings, "edited during the apply"), "ConfigMap/NAMESPACE/main")
+	s.wantSays(s.plannedDetails(), "hotfix")
+	s.wantOmits(s.plannedDetails(), "target")
+}
+
+func TestAFailedApplyKeepsNoEdit(t *testing.T) {
+	s := withEnforcingHook(t, errandConfigMap)
+	s.addHook(workingHook{name: "verify", events: "post-install", weight: 5}, func(hookAccount) error {
+		return errors.New("the application does not answer")
+	})
+	s.use(1)
+	result, err := s.apply()
+	s.wantError(err, "verify")
+	s.wantOmits(text(result.Warnings), keptEditsTitle)
+	s.wantSays(s.plannedDetails(), "closed")
+}
+
+func TestARollbackRestoresAKeptEdit(t *testing.T) {
+	s := withEnforcingHook(t, errandWebhook)
+	s.component.OnNotReady = component.NotReadyRollsBack
+	s.deploy(1)
+
+	failing := withFailingPods(hookJob("verify", "post-upgrade", `, helm.sh/hook-weight: "-20"`))
+	s.component.Source = errandChart{target: s.target, changesTarget: true}.files(s.rig, 2, s.hooks+failing)
+	_, err := s.apply()
+	s.wantError(err, "rolled back")
+	s.wantClosed(true)
+
+	s.deploy(1)
+	s.wantClosed(true)
+}
+
+// The test checks which requests are sent.
+func TestOnlyAHookWithRightsOnTheChartsObjectsCostsRequests(t *testing.T) {
+	t.Parallel()
+	reads := func(t *testing.T, events, verbs string) int {
+		s := &errandStory{story: newRig(t).story("c", "").withinReapplyInterval(), target: errandConfigMap}
+		s.addHook(s.target.hook(events, verbs), doNothing)
+		s.deploy(1)
+		s.use(2)
+		s.wire.clear()
+		_, err := s.apply()
+		s.must(err)
+		return len(s.wire.all(func(q request) bool {
+			return q.method == http.MethodGet && strings.Contains(q.path, "/configmaps")
+		}))
+	}
+
+	withoutRights := reads(t, "post-upgrade", "")
+	for verbs, more := range map[string]int{"get, list, delete": 0, `"*"`: 0, "patch": 2} {
+		if got := reads(t, "post-upgrade", verbs); got != withoutRights+more {
+			t.Errorf("a hook that may %s causes %d reads, and one without rights %d", verbs, got, withoutRights)
+		}
+	}
+}

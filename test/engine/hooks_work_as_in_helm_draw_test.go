@@ -151,6 +151,8 @@ type errandChart struct {
 	// changesTarget means that each version has another manifest of the target.
 	changesTarget bool
 	mishap        errandMishap
+	// reapplies means that the reapply interval has passed at each apply.
+	reapplies bool
 }
 
 func drawErrandChart(random *rand.Rand) errandChart {
@@ -178,6 +180,7 @@ func drawErrandChart(random *rand.Rand) errandChart {
 	}
 	c.target = oneOf(random, targets...)
 	c.isInCRDs = c.target == errandCRD && random.IntN(3) > 0
+	c.reapplies = random.IntN(2) == 0
 
 	if c.mishap == killedDuringErrand && !strings.Contains(c.events, "upgrade") {
 		c.mishap = killedBeforeErrand
@@ -186,8 +189,8 @@ func drawErrandChart(random *rand.Rand) errandChart {
 }
 
 func (c errandChart) String() string {
-	return fmt.Sprintf("%s of %s at %s, operator: %t, in crds/: %t, changing: %t, mishap: %s",
-		c.work, c.target.resource, c.events, c.isOperator, c.isInCRDs, c.changesTarget, c.mishap)
+	return fmt.Sprintf("%s of %s at %s, operator: %t, in crds/: %t, changing: %t, reapplies: %t, mishap: %s",
+		c.work, c.target.resource, c.events, c.isOperator, c.isInCRDs, c.changesTarget, c.reapplies, c.mishap)
 }
 
 func (c errandChart) isPost() bool { return strings.HasPrefix(c.events, "post-") }
@@ -275,8 +278,11 @@ func (c errandChart) do(as hookAccount, version int) error {
 		err = as.replace(target.id, closed)
 	case c.work == errandDeletes:
 		err = as.remove(target.id, metav1.DeletePropagationBackground)
+	case c.work == errandScales && c.isPost():
+		err = as.scale(target.id, 2)
 	case c.work == errandScales:
-		err = as.scaleToZero(target.id)
+		// Charts stop their workloads for a migration.
+		err = as.scale(target.id, 0)
 	}
 	return err
 }

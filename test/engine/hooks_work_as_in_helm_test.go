@@ -48,8 +48,8 @@ func TestTheWorkOfHooksStaysAsInHelm(t *testing.T) {
 
 // targetState is what the comparison knows of the target.
 type targetState struct {
-	Exists, IsClosed, HasHotfix, IsScaledDown bool
-	Edition                                   string
+	Exists, IsClosed, HasHotfix, IsScaled bool
+	Edition                               string
 }
 
 // errandSide is the namespace of Helm or of the engine.
@@ -65,6 +65,9 @@ type errandSide struct {
 
 func newErrandSide(t *testing.T, helm string, chart errandChart) *errandSide {
 	s := &errandSide{helmRelease: helmRelease{newRig(t).story("c", ""), helm}, drawn: chart}
+	if !chart.reapplies {
+		s.withinReapplyInterval()
+	}
 	if chart.target.isClusterWide {
 		s.leaves(s.named(chart.target.id))
 	}
@@ -101,12 +104,13 @@ func (s *errandSide) target() targetState {
 	if object.IsGoneOrTerminating(live) {
 		return targetState{}
 	}
+	replicas, hasReplicas := object.ReplicasOf(live.Object)
 	return targetState{
-		Exists:       true,
-		IsClosed:     s.drawn.target.isClosed(live),
-		HasHotfix:    live.GetAnnotations()["level"] == "debug",
-		IsScaledDown: object.HasNoReplicas(live.Object),
-		Edition:      live.GetLabels()["edition"],
+		Exists:    true,
+		IsClosed:  s.drawn.target.isClosed(live),
+		HasHotfix: live.GetAnnotations()["level"] == "debug",
+		IsScaled:  hasReplicas && replicas != 1,
+		Edition:   live.GetLabels()["edition"],
 	}
 }
 
@@ -279,14 +283,16 @@ func (o errandOracle) checkNextPlan(version int, target targetState) {
 
 	// Difference "other edits": those of a pre- hook, of an operator's account, and by a PUT are drift.
 	hasOtherEdit := target.IsClosed && !isMeantToPatch
-	// Difference "missing object": what a post- hook stops or deletes is drift, unless it is meant to delete that Job.
-	isMissing := target.IsScaledDown || !target.Exists && !chart.clearsJob()
+	// Difference "scaled or missing object": what a post- hook scales or deletes is drift, unless it is meant to delete that Job.
+	isScaledOrMissing := target.IsScaled || !target.Exists && !chart.clearsJob()
 
 	switch {
 	case target.HasHotfix:
 		o.ours.wantSays(o.ours.plannedDetails(), "debug")
-	case hasOtherEdit, isMissing:
-		if actions(o.ours.mustPlan())[o.ours.place(chart.target.id)] == decide.Keep {
+	case hasOtherEdit, isScaledOrMissing:
+		planned := o.ours.mustPlan()
+		key := o.ours.place(chart.target.id)
+		if planned.Preview.Planned.Changes[key] == o.ours.prior.Changes[key] {
 			o.ours.Errorf("the plan does not repair the target: %+v", target)
 		}
 	default:

@@ -134,7 +134,7 @@ func TestWhatConsulsHookHasCreatedDoesNotBlockItsDestroy(t *testing.T) {
 	hooks := r.giveWork(hook, func(as hookAccount) error {
 		return as.create("consul-k8s-control-plane", r.parse(fmt.Sprintf(config, "consul-api-gateway"))[0])
 	})
-	hook.name, hook.events, hook.verbs = "tidy", "pre-delete", "delete"
+	hook = workingHook{name: "tidy", events: "pre-delete", verbs: "delete", resource: hook.resource}
 	hooks += r.giveWork(hook, func(as hookAccount) error {
 		return as.remove(kind+"consul-api-gateway", metav1.DeletePropagationBackground)
 	})

@@ -105,7 +105,8 @@ func TestAProgressDeadlineInTheManifestEndsTheWait(t *testing.T) {
 
 func TestFailedWhenCanStillUseTheDefaultProgressDeadline(t *testing.T) {
 	s := startSlowRollout(t, "", func(c *component.Component) {
-		c.FailedWhen = map[string]string{"Deployment.apps/*/web": "object.status.conditions.exists(c, c.reason == 'ProgressDeadlineExceeded')"}
+		const missed = "object.status.conditions.exists(c, c.reason == 'ProgressDeadlineExceeded')"
+		c.FailedWhen = map[string]string{"Deployment.apps/*/web": missed}
 	})
 	s.missDeadline()
 	err := <-s.ended

@@ -187,9 +187,10 @@ func (a hookAccount) remove(id string, cascade metav1.DeletionPropagation) error
 	return a.clientFor(obj).Delete(a.rig.Context(), obj.GetName(), metav1.DeleteOptions{PropagationPolicy: &cascade})
 }
 
-func (a hookAccount) scaleToZero(id string) error {
+func (a hookAccount) scale(id string, replicas int) error {
 	obj := a.rig.named(id)
-	_, err := a.clientFor(obj).Patch(a.rig.Context(), obj.GetName(), types.MergePatchType, []byte(`{"spec": {"replicas": 0}}`),
+	patch := fmt.Appendf(nil, `{"spec": {"replicas": %d}}`, replicas)
+	_, err := a.clientFor(obj).Patch(a.rig.Context(), obj.GetName(), types.MergePatchType, patch,
 		metav1.PatchOptions{FieldManager: "kubectl"}, "scale")
 	return err
 }

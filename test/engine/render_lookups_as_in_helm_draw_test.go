@@ -59,12 +59,14 @@ type lookingChart struct {
 	namespace string
 	// keep gives the subject Helm's resource policy.
 	keep bool
-	// migrationEvent is that of a Job that only upgrades run.
+	// migrationEvent is that of a Job that only upgrades run; empty if the chart has none.
 	migrationEvent string
 	// helmVersions is the number of versions that Helm deploys before the component imports the release.
 	helmVersions int
 	// library is the component's helm_version.
 	library int
+	// moment is zero unless a further template depends on the moment.
+	moment drawnMoment
 }
 
 func drawLookingChart(random *rand.Rand) lookingChart {
@@ -110,6 +112,9 @@ func (c lookingChart) files(r *rig, version int) source.Files {
 	if c.part == inCRDs {
 		files["crds/topics.yaml"] = r.place(c.subjectManifest(version))
 	}
+	if c.moment != (drawnMoment{}) {
+		files["templates/moment.yaml"] = c.moment.template()
+	}
 	return files
 }
 
@@ -150,8 +155,11 @@ func (c lookingChart) template(version int) string {
 		migratesFrom = "{{ $found }}"
 	}
 
-	return text + subject + notedMap("main", fmt.Sprint(version)) +
-		hookJob("setup", "post-install", "") + hookJob("migrate", c.migrationEvent, `, test/note: "`+migratesFrom+`"`)
+	text += subject + notedMap("main", fmt.Sprint(version)) + hookJob("setup", "post-install", "")
+	if c.migrationEvent != "" {
+		text += hookJob("migrate", c.migrationEvent, `, test/note: "`+migratesFrom+`"`)
+	}
+	return text
 }
 
 func (c lookingChart) subjectManifest(version int) string {

@@ -2,6 +2,7 @@ package engine_test
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"net/http"
 	"slices"
@@ -31,12 +32,7 @@ func TestLookupsWorkAsInHelm(t *testing.T) {
 			t.Logf("%+v", chart)
 			o := lookupOracle{chart: chart, theirs: chart.prepare(t, helm), ours: chart.prepare(t, helm)}
 
-			if chart.helmVersions == 0 {
-				o.deploy(1)
-			} else {
-				o.importRelease()
-			}
-			first := max(chart.helmVersions, 1)
+			first := o.begin()
 			o.deploy(first + 1)
 			o.deploy(first + 2)
 		})
@@ -62,6 +58,16 @@ func (c lookingChart) prepare(t *testing.T, helm string) helmRelease {
 type lookupOracle struct {
 	chart        lookingChart
 	theirs, ours helmRelease
+}
+
+// begin installs the chart or imports its release, and returns the version that both sides then have.
+func (o lookupOracle) begin() int {
+	if o.chart.helmVersions == 0 {
+		o.deploy(1)
+		return 1
+	}
+	o.importRelease()
+	return o.chart.helmVersions
 }
 
 // deploy installs a version on both sides, or upgrades to it.
@@ -108,7 +114,7 @@ func (o lookupOracle) importRelease() {
 // runHelm installs a version with Helm, or upgrades to it.
 func (o lookupOracle) runHelm(side helmRelease, version int) {
 	side.component.Source = o.chart.files(side.rig, version)
-	side.must(side.upgrade())
+	side.must(side.upgradeToItsStep())
 	if o.chart.part == inCRDs && version > 1 {
 		// Difference: the provider updates the files of crds/, which users of Helm do with kubectl.
 		side.rig.apply("helm", o.chart.subjectManifest(version))
@@ -155,6 +161,9 @@ func (o lookupOracle) compareObjects(step string) {
 	}
 
 	for id := range got {
+		if strings.Contains(id, anyTime) {
+			continue // No object has this very name.
+		}
 		// Difference: a takeover does not write an object that the chart creates only once.
 		isUnwritten := id == o.chart.subject.id && o.chart.use == createsOnce && o.chart.helmVersions > 0
 		if name := o.ours.mustLive(id).GetAnnotations()[object.ReleaseNameAnnotation]; name != "" && !isUnwritten {
@@ -176,5 +185,6 @@ func (o lookupOracle) objectsOf(side helmRelease) map[string]string {
 			found[id] = fmt.Sprintf("version %s, note %s", annotations["test/version"], annotations["test/note"])
 		}
 	}
+	maps.Copy(found, side.objectsOfMoment())
 	return found
 }

@@ -31,6 +31,27 @@ func TestWhenAnErrorAnnouncesAReplacement(t *testing.T) {
 	}
 }
 
+func TestWhenAWarningSaysThatTheInstallationIsNotOver(t *testing.T) {
+	for name, c := range map[string]struct {
+		policy                     component.NotReadyPolicy
+		isChart, isInstalled, want bool
+	}{
+		"a chart has never been ready": {component.NotReadyIsWarning, true, false, true},
+		"its upgrade is not ready":     {component.NotReadyIsWarning, true, true, false},
+		"the apply fails":              {component.NotReadyIsError, true, false, false},
+		"the source is no chart":       {component.NotReadyIsWarning, false, false, false},
+	} {
+		r := offlineRunner(updateOf())
+		r.plan.Preview.Component.OnNotReady = c.policy
+		r.ledger.Record().Chart = c.isChart
+		r.ledger.Record().Installed = c.isInstalled
+		err := r.rollBackOrAdvise(t.Context(), &fault.NotReadyError{})
+		if strings.Contains(err.Error(), "The installation is not over") != c.want {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
 func TestWhenTheLastSaveIsSentOnceMore(t *testing.T) {
 	for name, c := range map[string]struct {
 		err, interruption error

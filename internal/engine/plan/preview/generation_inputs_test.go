@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 )
 
@@ -35,5 +36,44 @@ func TestChangedInputsNameWhatTakesEffectWithAnApply(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, ChangedInputs(c, &inputs.Set{}, rec)); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestWhichChangesAreNewArguments(t *testing.T) {
+	t.Parallel()
+	chart := func(repository, version string) map[string]any {
+		return map[string]any{"source": map[string]any{"helm_chart": map[string]any{"repository": repository, "version": version}}}
+	}
+	files := func(text string) map[string]any {
+		return map[string]any{"source": map[string]any{"files": map[string]any{"Chart.yaml": text}}}
+	}
+	const withPassword = "https://ci:secret@charts.example"
+
+	for name, c := range map[string]struct {
+		before, after      map[string]any
+		hasSuspendedChange bool
+		want               bool
+	}{
+		"nothing changes":                  {},
+		"a value is set":                   {after: map[string]any{"values": "new"}, want: true},
+		"a timeout is set":                 {after: map[string]any{"ready_timeout": "1m"}},
+		"a suspended apply has a change":   {hasSuspendedChange: true, want: true},
+		"the chart gets another version":   {before: chart("oci://a", "1"), after: chart("oci://a", "2"), want: true},
+		"its address has a password":       {before: chart(withPassword, "1"), after: chart(withPassword, "1")},
+		"a file in the configuration":      {before: files("a"), after: files("b")},
+		"the record lacks the large files": {after: files("b")},
+	} {
+		p := New(desired.Request{Component: component.Component{Inputs: c.before}, Inputs: &inputs.Set{}})
+		rec := &record.Record{Key: record.NewKey(), Inputs: p.RecordedInputs()}
+		rec.Sensitive = p.Component.SensitiveHash(rec.Key)
+		if c.hasSuspendedChange {
+			rec.Generation++
+		}
+
+		p.Baseline.Record = rec
+		p.Component.Inputs = c.after
+		if got := p.HasNewArguments(); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
 	}
 }

@@ -16,7 +16,7 @@
 //   - What happens to pods and traffic? pods.go, restarts.go, recreated.go, dropped_pods.go, load_balancers.go.
 //   - What happens to CRDs? stored_objects.go, downgrade.go, types.go, ownerless.go.
 //   - What has the rendering found? rendering.go, unused_values.go, lookups.go, influence.go,
-//     render_at_apply.go.
+//     render_at_apply.go, stale_times.go.
 //   - What may stop the apply? rights.go, denied.go, readiness.go.
 //   - What cannot be rolled back? lost_record.go.
 package notice

@@ -69,7 +69,7 @@ func (r *rig) upAndDown(folder, clusterOfHelm string) {
 		if reason := s.loosen(r); reason != "" {
 			r.Fatalf("%s: %s", archive, reason)
 		}
-		s.wantOmits(s.planWarnings(), "would be lost", "not all checked", podsDropped, balancerLost)
+		s.wantOmits(s.planWarnings(), "would be lost", "not all checked", podsDropped, balancerLost, keepsOldTime, lacksOwnDependency)
 		s.mustApply()
 		if twin != nil {
 			twin.follow(archive)

@@ -22,6 +22,10 @@ func (r *release) templateError(err error) error {
 		"<nil>", "nothing",
 		"reflect.Value.Interface", "value",
 	).Replace(spec.Shorten(err.Error()))
+	if strings.Contains(text, "no template") || strings.Contains(text, "not defined") {
+		// The missing template may be in a library that a subchart lacks. A failed rendering has no notes.
+		text = strings.Join(append([]string{text}, r.chart.gapNotes...), "\n")
+	}
 
 	match := templateOf.FindStringSubmatch(text)
 	if match == nil || !strings.Contains(match[1], "/") {

@@ -3,6 +3,8 @@ package prune
 import (
 	"testing"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -12,8 +14,38 @@ func TestAnAdoptedSecretIsMarkedOnlyIfItStaysForVolumes(t *testing.T) {
 		removal := &record.Removal{Orphan: true, KeepsData: keepsData}
 		removal.Item.ID = object.ID{Kind: "Secret", Namespace: "shop", Name: "login"}
 		removal.Item.Adopted = true
-		if got := offlineRemover().partingOf(removal).ForSuccessor; got != keepsData {
+		if got := offlineRemover().partingOf(removal, &unstructured.Unstructured{}).ForSuccessor; got != keepsData {
 			t.Errorf("it stays for volumes: %t, and is marked: %t", keepsData, got)
+		}
+	}
+}
+
+func TestWhatAReplacedChartLeavesAsAdopted(t *testing.T) {
+	own := Parting{ForSuccessor: true}
+	adopted := Parting{ForSuccessor: true, AsAdopted: true}
+	for name, c := range map[string]struct {
+		traits         record.Traits
+		keepsData      bool
+		resourcePolicy string
+		want           Parting
+	}{
+		"a PVC that its delete policy keeps":   {traits: orphaned, want: adopted},
+		"a PVC that existed before":            {traits: record.Traits{Adopted: true}, keepsData: true, want: adopted},
+		"a PVC that stays for its data":        {keepsData: true, want: own},
+		"a PVC with Helm's policy":             {traits: orphaned, resourcePolicy: "keep"},
+		"a spelling that a create cannot know": {traits: orphaned, resourcePolicy: "Keep", want: adopted},
+	} {
+		removal := removalOf(data, c.traits)
+		if c.keepsData {
+			removal.KeepData()
+		}
+		live := &unstructured.Unstructured{}
+		live.SetAnnotations(map[string]string{"helm.sh/resource-policy": c.resourcePolicy})
+
+		remover := offlineRemover()
+		remover.HandsOverToChart = true
+		if got := remover.partingOf(removal, live); got != c.want {
+			t.Errorf("%s: got %+v", name, got)
 		}
 	}
 }

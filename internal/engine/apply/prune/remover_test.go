@@ -62,7 +62,7 @@ func TestWhichPVCsTheNextComponentMayDelete(t *testing.T) {
 		}
 		remover := offlineRemover()
 		remover.HandsOverAll = c.handsOverAll
-		if got := remover.partingOf(removal).ForSuccessor; got != c.want {
+		if got := remover.partingOf(removal, &unstructured.Unstructured{}).ForSuccessor; got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}

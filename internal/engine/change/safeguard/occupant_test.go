@@ -43,6 +43,7 @@ func TestWhichKeptSecretsGoWithTheirNamespace(t *testing.T) {
 		"the time of a write is not known":    {"Secret", withoutTime, blocks},
 		"it has lost its field managers":      {"Secret", func(meta *metav1.ObjectMeta) { meta.ManagedFields = nil }, blocks},
 		"the user has orphaned it":            {"Secret", func(meta *metav1.ObjectMeta) { meta.Annotations = nil }, blocks},
+		"a replacement has orphaned it":       {"Secret", func(meta *metav1.ObjectMeta) { meta.Annotations["example.com/adopted"] = "true" }, blocks},
 		"it is a PVC":                         {"PersistentVolumeClaim", untouched, blocks},
 		"it is of another kind":               {"ConfigMap", untouched, blocks},
 	} {

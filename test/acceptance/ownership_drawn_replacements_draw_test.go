@@ -50,6 +50,8 @@ type drawnReplacement struct {
 	annotated, annotation string
 	// hasNeighbour means that another component owns the ConfigMap "theirs". With collides, the new chart has it, too.
 	hasNeighbour, collides bool
+	// checksMarks means that the chart fails if one of its regular objects exists, and does not name its release.
+	checksMarks bool
 }
 
 // A drawnObject is one that templates can look up, and that kubectl can annotate.
@@ -153,7 +155,28 @@ func drawReplacement(seed uint64) *drawnReplacement {
 	for i := range d.IntN(3) {
 		d.parts = append(d.parts, d.follower(fmt.Sprint("follower-", i)))
 	}
+
+	d.checksMarks = d.oneIn(2)
+	if d.checksMarks {
+		d.parts = append(d.parts, d.marksCheck())
+	}
 	return d.drawnReplacement
+}
+
+const foreignObject = "belongs to another release"
+
+// marksCheck returns a template that checks Helm's annotation on each regular object that every version has.
+func (d *replacementDice) marksCheck() (text string) {
+	for _, o := range d.objects {
+		isRegularPart := func(part string) bool {
+			return strings.Contains(part, "metadata: {name: '"+o.name+"'") && !strings.Contains(part, "helm.sh/hook")
+		}
+		if slices.ContainsFunc(d.parts, isRegularPart) {
+			text += fmt.Sprintf(`{{ with %s }}{{ if ne $.Release.Name (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) }}`+
+				"{{ fail %q }}{{ end }}{{ end }}\n", o.lookup(), o.name+" "+foreignObject)
+		}
+	}
+	return text
 }
 
 func (d *replacementDice) note(o drawnObject) drawnObject {

@@ -17,7 +17,7 @@ import (
 // uses OpenTofu.
 func TestAccDrawnReplacements(t *testing.T) {
 	acceptance(t)
-	for _, seed := range testneed.Seeds(200, 4, 9, 10, 12, 16, 58, 74, 442371484, 963632908) {
+	for _, seed := range testneed.Seeds(200, 4, 9, 10, 12, 16, 22, 46, 58, 59, 74, 442371484, 963632908) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			s := newStory(t, "replaced")
 			if seed%10 == 0 {
@@ -75,7 +75,12 @@ func (s replacementStory) play() {
 func (s replacementStory) sparesApp() bool {
 	// A suspended component with a new name adopts nothing, so the former one deletes its objects afterwards.
 	isHandedOver := s.createsFirst && (s.cause != byNewName || !s.isSuspendedAt(replacing))
-	return s.collides || isHandedOver || s.deletePolicy == "Orphan" || s.annotated == drawnApp.id()
+	return s.collides || s.refusesFormerName() || isHandedOver || s.deletePolicy == "Orphan" || s.annotated == drawnApp.id()
+}
+
+// refusesFormerName reports whether a chart that checks Helm's marks finds the objects of a release with another name.
+func (s replacementStory) refusesFormerName() bool {
+	return s.checksMarks && s.cause == byNewName && !s.isSuspendedAt(installing)
 }
 
 // createObjectsOfOthers returns the resource versions of the objects that it creates.
@@ -145,6 +150,12 @@ func (s replacementStory) replaceBySavedPlan() bool {
 	args := []string{"-out=saved.tfplan"}
 	if s.cause == byFlag {
 		args = append(args, "-replace=component.web")
+	}
+	// The chart fails before the plan can compare its objects with those of the neighbour.
+	if s.refusesFormerName() {
+		s.expectSays(s.refused(args...), foreignObject)
+		s.Log("outcome: the chart refuses")
+		return false
 	}
 	if s.collides {
 		s.expectSays(s.refused(args...), drawnTheirs.id(), "NAMESPACE/neighbour")

@@ -107,6 +107,7 @@ func TestAKilledFirstUpgradeGoesOn(t *testing.T) {
 	s.wantError(err)
 	s.wire.refuseAfter(nil)
 	s.compare(true, s.live("ConfigMap/later") == nil)
+	s.compare(int64(2), s.record().Revision)
 
 	// Terraform keeps nothing of a process that was killed, but the record already has the new value.
 	s.prior = &before

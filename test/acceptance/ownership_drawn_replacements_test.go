@@ -144,7 +144,7 @@ func (s replacementStory) passwordOfVolume(claims map[string]types.UID) any {
 	return nil
 }
 
-// replaceBySavedPlan reports whether the component was replaced. Only the object of another owner may prevent that.
+// replaceBySavedPlan reports whether the component was replaced. Only objects of another owner may prevent that.
 func (s replacementStory) replaceBySavedPlan() bool {
 	s.files(s.archive(replacing))
 	args := []string{"-out=saved.tfplan"}

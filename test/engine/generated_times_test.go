@@ -8,8 +8,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-const keepsOldTime = "an old time"
-
 // timedLogin is a Secret with a password and the time of its last change, as in Argo CD's chart.
 const timedLogin = `
 apiVersion: v1

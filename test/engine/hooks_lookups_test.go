@@ -7,12 +7,6 @@ func lookingHook(events string) string {
 	return hookJob("migrate", events, `, test/note: "{{ (lookup "v1" "ConfigMap" .Release.Namespace "found").data.k }}"`)
 }
 
-// setValues changes the values as a configuration does, so that they also count as a change of the inputs.
-func (s *story) setValues(values map[string]any) {
-	s.component.Values = values
-	s.component.Inputs = map[string]any{"values": values}
-}
-
 func TestWhichChangedLookupsBeginAnUpgrade(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct{ template, created string }{

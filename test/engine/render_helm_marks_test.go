@@ -11,13 +11,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 )
 
-// ifAbsentOrOurs renders manifests unless an object exists that does not name the chart's release.
-func ifAbsentOrOurs(kind, name, manifests string) string {
-	return `{{ $live := lookup "v1" "` + kind + `" .Release.Namespace "` + name + `" }}
-{{ if or (not $live) (eq .Release.Name (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $live)) }}
-` + manifests + "\n{{ end }}\n"
-}
-
 func (r *rig) wantHelmAnnotations(want bool, ids ...string) {
 	r.Helper()
 	for _, id := range ids {

@@ -9,12 +9,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-// regularJobNamed returns a Job that is no hook.
-func regularJobNamed(name string) string {
-	return "\n---\n{apiVersion: batch/v1, kind: Job, metadata: {name: '" + name + "'}, " +
-		"spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: 'registry.example/job:1'}]}}}}\n"
-}
-
 // clusterState is "new" in an installation, as for the members of etcd.
 const clusterState = `{{ ternary "new" "existing" .Release.IsInstall }}`
 

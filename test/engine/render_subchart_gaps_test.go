@@ -10,8 +10,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-const lacksOwnDependency = "lacks its own dependency"
-
 func TestTheAdviceForASubchartWithoutItsDependency(t *testing.T) {
 	t.Parallel()
 	helm := testneed.Program(t, "helm3")

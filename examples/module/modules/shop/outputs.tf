@@ -3,7 +3,6 @@ output "url" {
 }
 
 output "password" {
-  description = "The arguments for component_secret."
   value = {
     namespace = component.shop.namespace
     name      = component.shop.name

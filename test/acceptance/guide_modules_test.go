@@ -35,11 +35,6 @@ func TestAccModuleOfTheGuides(t *testing.T) {
 	report := strings.NewReplacer("-xxxxxx", "", "```", "~~~").Replace(s.report(0))
 	s.goldenPage(plansOfTheGuide+"report.md", report)
 	s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
-
-	for _, file := range []string{"mocks/main.tf", "mocks/defaults.tftest.hcl"} {
-		s.file(file, s.fileOfRepository("test/excerpts/"+file))
-	}
-	s.expectSays(s.terraform(0, "-chdir=mocks", "test", "-no-color"), "1 passed, 0 failed")
 }
 
 func TestAccWhatAMockLacks(t *testing.T) {
@@ -52,6 +47,11 @@ func TestAccWhatAMockLacks(t *testing.T) {
 
 	s.file("modules/shop/tests/inputs.tftest.hcl", bareMock)
 	s.expectSays(s.terraform(failure, "-chdir=modules/shop", "test", "-no-color", "-var=namespace=test"), "Missing map element")
+
+	s.succeeds(os.CopyFS(filepath.Join(s.path, "mocks"), os.DirFS("testdata/mocks")))
+	s.expectSays(s.terraform(0, "-chdir=mocks", "test", "-no-color"), "1 passed, 0 failed")
+	s.file("mocks/defaults.tftest.hcl", bareMock)
+	s.expectSays(s.terraform(failure, "-chdir=mocks", "test", "-no-color"), "digest", "dependencies")
 }
 
 const (

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -105,23 +107,31 @@ func (r *refresher) terminatingMounts(ctx context.Context, live observe.LiveObje
 			if err != nil && cluster.ReasonOf(err) != cluster.Denied {
 				return nil, err
 			}
-
-			for _, pvc := range pvcs {
-				id := object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name}
-				if pvc.DeletionTimestamp == nil || !mount.Uses(id) {
-					continue
-				}
-
-				// The inventory lacks a PVC from volumeClaimTemplates, or one that the user has created by hand.
-				if own := r.in.Record.Find(id); own == nil || !isDeletedByUs(*own) {
-					// Printed hides the PVC's name if it may come from a secret value.
-					name := mount.Printed(id, item.ID, item.Planned)
-					lines[id] = fmt.Sprintf(" %s   is being deleted; a volume of %s", name, item.Key)
-				}
-			}
+			maps.Copy(lines, r.terminatingAmong(pvcs, item, mount))
 		}
 	}
 	return lines, nil
+}
+
+// terminatingAmong is [refresher.terminatingMounts] for one mount of a workload. pvcs are those of its namespace.
+func (r *refresher) terminatingAmong(
+	pvcs []metav1.PartialObjectMetadata, item record.Item, mount loss.Mount,
+) map[object.ID]string {
+	lines := map[object.ID]string{}
+	for _, pvc := range pvcs {
+		id := object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name}
+		if pvc.DeletionTimestamp == nil || !mount.Uses(id) {
+			continue
+		}
+
+		// The inventory lacks a PVC from volumeClaimTemplates, or one that the user has created by hand.
+		if own := r.in.Record.Find(id); own == nil || !isDeletedByUs(*own) {
+			// Printed hides the PVC's name if it may come from a secret value.
+			name := mount.Printed(id, item.ID, item.Planned)
+			lines[id] = fmt.Sprintf(" %s   is being deleted; a volume of %s", name, item.Key)
+		}
+	}
+	return lines
 }
 
 // deletedPVCsWarning returns the warning with a line for each PVC. Its advice differs: a terminating PVC still has

@@ -16,6 +16,11 @@ import (
 // formerToolWarnings warns if Flux or Argo CD has labelled objects again after their adoption, and so can still delete
 // them. With equal manifests, the plan is empty, and the move to Terraform looks finished.
 func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObjects) []fault.Warning {
+	return r.deletableByFormerTools(live).Warnings(ctx, r.in.Access, "existing objects of component "+r.in.Component.String())
+}
+
+// deletableByFormerTools returns the objects that [refresher.formerToolWarnings] names if their deployer still exists.
+func (r *refresher) deletableByFormerTools(live observe.LiveObjects) gitops.Deletable {
 	// During the takeover of a Helm release, the plan gives this warning. skip_checks = ["gitops"] turns it off.
 	if record.TakingOver(r.in.Record) || r.in.Access.Options.SkipChecks.Has(component.CheckGitOps) {
 		return nil
@@ -45,5 +50,5 @@ func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObj
 			deletable.Add(gitops.Object{Live: found})
 		}
 	}
-	return deletable.Warnings(ctx, r.in.Access, "existing objects of component "+r.in.Component.String())
+	return deletable
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -75,6 +77,12 @@ func (r *refresher) findUnshown(ctx context.Context, listed observe.LiveObjects)
 		return err
 	}
 
+	r.noteUnshown(listed, labelled, unreadable)
+	return nil
+}
+
+// noteUnshown decides for [refresher.findUnshown]. labelled are the live objects of the items without JSON.
+func (r *refresher) noteUnshown(listed, labelled observe.LiveObjects, unreadable observe.Unreadable) {
 	r.remains.unshown = map[object.ID]bool{}
 	for _, item := range r.in.Record.Inventory {
 		// If a kind cannot be read now, as when its conversion webhook is down, the object may well exist.
@@ -84,7 +92,6 @@ func (r *refresher) findUnshown(ctx context.Context, listed observe.LiveObjects)
 			r.remains.unshown[item.ID] = true
 		}
 	}
-	return nil
 }
 
 // fieldFor returns the field that becomes true if an object exists; nil if the object says nothing about data.
@@ -124,10 +131,7 @@ func (r *refresher) exists(ctx context.Context, item record.Item, listed observe
 
 // findPVCsOf looks for the PVCs of a workload that no longer exists, and notes them in r.remains.
 func (r *refresher) findPVCsOf(ctx context.Context, workload record.Item) error {
-	mounts := loss.MountsIn(workload.ID, workload.Planned)
-	// After "apply -refresh-only", the state no longer has the volumeClaimTemplates of a missing StatefulSet.
-	templatesUnknown := workload.ID.GroupKind() == object.StatefulSetKind && workload.Planned == ""
-	if len(mounts) == 0 && !templatesUnknown {
+	if len(loss.MountsIn(workload.ID, workload.Planned)) == 0 && !hasUnknownTemplates(workload) {
 		return nil
 	}
 
@@ -141,20 +145,33 @@ func (r *refresher) findPVCsOf(ctx context.Context, workload record.Item) error 
 		r.remains.otherData = true
 	}
 
+	r.remains.notePVCs(workload, pvcs)
+	return nil
+}
+
+// hasUnknownTemplates reports whether the state has lost the volumeClaimTemplates of a StatefulSet. That happens if
+// "apply -refresh-only" finds it missing.
+func hasUnknownTemplates(workload record.Item) bool {
+	return workload.ID.GroupKind() == object.StatefulSetKind && workload.Planned == ""
+}
+
+// notePVCs notes those PVCs of a namespace that belong to a workload.
+func (rest *remains) notePVCs(workload record.Item, pvcs []metav1.PartialObjectMetadata) {
+	mounts := loss.MountsIn(workload.ID, workload.Planned)
+
 	// A StatefulSet names its PVCs TEMPLATE-STATEFULSET-ORDINAL, such as data-db-0.
 	ofReplica := regexp.MustCompile("-" + regexp.QuoteMeta(workload.ID.Name) + `-\d+$`)
 	for _, pvc := range pvcs {
 		isMounted := mounts.Cover(object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name})
-		mayBeMounted := isMounted || templatesUnknown
+		mayBeMounted := isMounted || hasUnknownTemplates(workload)
 		switch {
 		case mayBeMounted && ofReplica.MatchString(pvc.Name):
-			r.remains.pvc = true
+			rest.pvc = true
 		case isMounted:
 			// Any other PVC may be one that the user has created beforehand, so it shows no installation.
-			r.remains.otherData = true
+			rest.otherData = true
 		}
 	}
-	return nil
 }
 
 // isNamespacedPart reports whether an object is a regular one of the component that is lost with its namespace.

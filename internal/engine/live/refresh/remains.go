@@ -34,6 +34,17 @@ func (rest remains) showInstallation() bool {
 	return rest.workload || rest.pvc || rest.customResource
 }
 
+// hasSurvived reports whether the component was ready once, and workloads or data have outlived its record. The next
+// apply is then no new installation. So it does not run install hooks, such as a Job that initializes a database.
+func (r *refresher) hasSurvived() bool {
+	return r.in.Prior.Private.Installed && r.remains.showInstallation()
+}
+
+// isGone returns [Result.Gone], once all objects are compared.
+func (r *refresher) isGone() bool {
+	return r.in.Lost && len(r.result.StateJSON) == 0 && len(r.remains.unshown) == 0 && !record.TakingOver(r.in.Record)
+}
+
 // findRemains fills r.remains for a component whose record is lost. They decide whether the next apply may run
 // install hooks, and whether the user is told to restore a backup first.
 func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) error {

@@ -2,10 +2,14 @@ package fields
 
 import (
 	"encoding/base64"
+	"fmt"
+	"reflect"
 	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // keptTexts returns the long texts of an object with some fields in its spec. The only secret is "hunter2".
@@ -45,6 +49,10 @@ func TestWhichLongTextsAreKept(t *testing.T) {
 		"control characters":            {text: long + "\x1b[2J"},
 		"a text that looks like a mask": {text: Mask(2)},
 		"a text above the limit":        {text: strings.Repeat(long, 105)},
+		"a text with a password":        {text: long + "password: Zq9-x7Tk2\n"},
+		"bytes that are no UTF-8":       {text: long + "\xff"},
+		"base64 in lines of 60":         {text: strings.Repeat(strings.Repeat("A", 60)+"\n", 200)},
+		"long lines that are no base64": {text: strings.Repeat(strings.Repeat("a ", 40)+"\n", 200), kept: true},
 	} {
 		texts := keptTexts(t, test.kind, map[string]any{test.field: test.text}, test.former)
 		if got := texts[Elide(test.text)]; (got != "") != test.kept || test.kept && got != test.text {
@@ -64,5 +72,58 @@ func TestLongTextsOfAComponentHaveALimit(t *testing.T) {
 	}
 	if size != allTextsLimit {
 		t.Errorf("%d bytes are kept", size)
+	}
+}
+
+func TestWhereALongTextIsTakenFrom(t *testing.T) {
+	long := strings.Repeat("a line\n", 2000)
+	const definition = "apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, "
+	for name, c := range map[string]struct {
+		// LONG stands for the text in live, and for its elision in inState.
+		inState, live string
+		want          LongTexts
+	}{
+		"the live object has it":    {"{a: LONG}", "{a: LONG}", LongTexts{Elide(long): long}},
+		"somebody has edited it":    {"{a: LONG}", "{a: edited}", LongTexts{Elide(long): ""}},
+		"one of its copies is left": {"{l: [LONG, LONG, LONG, LONG]}", "{l: [x, LONG, x, x]}", LongTexts{Elide(long): long}},
+		"it is binary data":         {"{binaryData: {a: LONG}}", "{binaryData: {a: LONG}}", LongTexts{Elide(long): ""}},
+		"the object is missing":     {"{a: LONG}", "", nil},
+		"it is part of a CRD":       {"{" + definition + "a: LONG}", "{a: LONG}", nil},
+		"its neighbour is short":    {"{a: LONG, b: short}", "{a: LONG, b: short}", LongTexts{Elide(long): long}},
+	} {
+		with := func(content, text string) map[string]any {
+			return parsed(t, strings.ReplaceAll(content, "LONG", fmt.Sprintf("%q", text)))
+		}
+		inState := object.LeafText(with(c.inState, Elide(long)))
+		sources := TextSources{IsSecret: func(string) bool { return false }}
+		if c.live != "" {
+			sources.Objects = map[string]*unstructured.Unstructured{"key": {Object: with(c.live, long)}}
+		}
+
+		got := sources.TextsOf(map[string]string{"key": inState})
+		if !reflect.DeepEqual(got, c.want) {
+			t.Errorf("%s: got %d texts, and %d bytes of the long one", name, len(got), len(got[Elide(long)]))
+		}
+		if isMissing := c.live == ""; got.Cover(inState) == isMissing {
+			t.Errorf("%s: the texts cover the object: %t", name, isMissing)
+		}
+	}
+}
+
+func TestHowAPasswordInALongTextIsNamed(t *testing.T) {
+	for name, c := range map[string]struct{ line, want string }{
+		"there is none":                   {"level: info", ""},
+		"it has a key":                    {"password: Zq9-x7Tk2", "password in line 1"},
+		"it is in a URL":                  {"db://app:Zq9-x7Tk2@db", "a value in line 1"},
+		"its key may be part of a secret": {"hunter2_password: Zq9-x7Tk2", "a value in line 1"},
+	} {
+		text := c.line + strings.Repeat("\na line", 2000)
+		sources := TextSources{
+			Objects:  map[string]*unstructured.Unstructured{"key": {Object: map[string]any{"a": text}}},
+			IsSecret: func(text string) bool { return strings.Contains(text, "hunter2") },
+		}
+		if got := sources.PasswordsIn(map[string]string{"key": `{"a":"` + Elide(text) + `"}`})[Elide(text)]; got != c.want {
+			t.Errorf("%s: got %q", name, got)
+		}
 	}
 }

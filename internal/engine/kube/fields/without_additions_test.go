@@ -14,6 +14,13 @@ func TestAValueWithoutItsAdditions(t *testing.T) {
 		"a changed item keeps its keys":          {"[{v: 1}, {v: 2}]", "[{v: 1, k: 1}, {v: 3, k: 1}]", "null", "[{v: 1}, {v: 3, k: 1}]"},
 		"a key of a map":                         {"{l: [a]}", "{l: [a, b], k: a}", "{k: a}", "{l: [a, b]}"},
 		"an entry that repeats an applied one":   {"[a, b]", "[a, b, a]", "[a]", "[a, b]"},
+		"a key in an inner map of an item":       {"[{name: a, m: {v: 1}}]", "[{name: a, m: {v: 1, k: 1}}]", "null", "[{name: a, m: {v: 1}}]"},
+		"a false that a controller has dropped":  {"[{name: a, b: false}]", "[{name: a, k: 1}]", "null", "[{name: a}]"},
+		"an applied null":                        {"[{name: a, k: null}]", "[{name: a, k: null}]", "null", "[{name: a, k: null}]"},
+		"an entry of an inner list":              {"{l: [a]}", "{l: [a, x]}", "{l: [x]}", "{l: [a]}"},
+		"an entry before another one":            {"[a]", "[a, x, z]", "[x]", "[a, z]"},
+		"a text has replaced the map":            {"{a: 1}", "text", "{k: a}", "text"},
+		"a value for a null outside of items":    {"{k: null}", "{k: a}", "null", "{k: a}"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			read := func(text string) (value any) {

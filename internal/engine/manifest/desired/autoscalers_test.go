@@ -94,3 +94,26 @@ func TestAStopPausesKEDAInTheWaveOfItsWorkload(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichRenderedAutoscalersChangeADigest(t *testing.T) {
+	const (
+		hpa   = "HorizontalPodAutoscaler.autoscaling/app/web"
+		toWeb = "spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}"
+	)
+	for name, c := range map[string]struct {
+		autoscaler string
+		hook       *object.Hook
+		want       bool
+	}{
+		"an HPA and its Deployment":       {hpa, nil, true},
+		"the workload is a hook":          {hpa, &object.Hook{}, false},
+		"another kind names the workload": {"Widget.example.com/app/w", nil, false},
+	} {
+		workload := wantWith(aDeployment, "spec: {replicas: 2}")
+		workload.Hook = c.hook
+		cached := renderedWith(workload, wantWith(c.autoscaler, toWeb))
+		if got := cached.WithAutoscalers("app").Wants[0]; (got.Digest != workload.Digest) != c.want || cached.Wants[0] != workload {
+			t.Errorf("%s: it ignores %q", name, got.Ignored)
+		}
+	}
+}

@@ -16,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 // renderedWants renders YAML documents, one a file (a.yaml, b.yaml …), as the
@@ -87,6 +88,14 @@ func TestKeysOfObjects(t *testing.T) {
 				`{apiVersion: v1, kind: Secret, metadata: {name: x}}`, `{apiVersion: v1, kind: Secret, metadata: {name: x, namespace: b}}`,
 			},
 			want: []string{"Secret/app/x", "Secret/b/x", "Service.serving.example.net/app/x", "Service/app/x"},
+		},
+		"a patch of a CRD defines no type": {
+			manifests: []string{
+				`{apiVersion: example.org/v1, kind: Widget, metadata: {name: w}}`,
+				strings.Replace(definition("Namespaced"), "{name: widgets.example.org}",
+					"{name: widgets.example.org, annotations: {terraform-provider-component/update-policy: patch}}", 1),
+			},
+			want: []string{"Widget.example.org/w"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -336,4 +345,75 @@ metadata: {name: inside, annotations: {terraform-provider-component/apply-order:
 
 func offline() *Renderer {
 	return &Renderer{Inputs: &inputs.Reader{Access: session.New(session.Options{})}}
+}
+
+func TestWhichPoliciesAManifestImplies(t *testing.T) {
+	const never = "metadata: {annotations: {terraform-provider-component/reconcile-policy: never}}"
+	type policies struct {
+		Update     component.UpdatePolicy
+		Reconcile  component.ReconcilePolicy
+		ApplyOrder int
+	}
+	usual := policies{component.UpdateRecreate, component.ReconcileOnObjectChange, 0}
+	for name, c := range map[string]struct {
+		part         string
+		hook         *object.Hook
+		unlessExists bool
+		want         policies
+	}{
+		"an ordinary object":         {"{}", nil, false, usual},
+		"a hook of two events":       {"{}", &object.Hook{Orders: map[string]int{"pre": -2, "post": 3}}, false, policies{usual.Update, usual.Reconcile, -2}},
+		"a hook that keeps tokens":   {"{}", &object.Hook{InPlace: true}, false, policies{component.UpdateSSAOverride, usual.Reconcile, 0}},
+		"it is omitted if it exists": {"{}", nil, true, policies{usual.Update, component.ReconcileOnce, 0}},
+		"such a hook":                {"{}", &object.Hook{}, true, usual},
+		"such an awaited object":     {never, nil, true, policies{usual.Update, component.ReconcileNever, 0}},
+	} {
+		comp := chartWith("")
+		comp.Defaults.Update = component.UpdateRecreate
+		manifest := object.Manifest{Object: testinput.Object(aConfigMap, c.part), Hook: c.hook, UnlessExists: c.unlessExists}
+		want, problems := newWant(offline().Inputs.Access, comp, manifest, managedTypes{})
+		if diff := cmp.Diff(c.want, policies{want.Policies.Update, want.Policies.Reconcile, want.Policies.ApplyOrder}); diff != "" || problems != nil {
+			t.Errorf("%s: %v\n%s", name, problems, diff)
+		}
+	}
+}
+
+func TestWhichSecretIsTheRecord(t *testing.T) {
+	for id, isRefused := range map[string]bool{
+		"Secret/app/component.web":    true,
+		"Secret/other/component.web":  false,
+		"Secret/app/component.db":     false,
+		"ConfigMap/app/component.web": false,
+	} {
+		if _, err := FromManifests(offline().Inputs.Access, chartWith(""), outputWith(id)); (err != nil) != isRefused {
+			t.Errorf("%s: got %v", id, err)
+		}
+	}
+}
+
+func TestWhichChangesOfAManifestChangeItsDigests(t *testing.T) {
+	ignoring := func(data string) *component.Want {
+		want := wantWith(aConfigMap, "data: "+data)
+		want.Ignored = []string{"/data/ignored"}
+		if err := setDigests(want); err != nil {
+			t.Fatal(err)
+		}
+		return want
+	}
+	before := ignoring("{a: x, ignored: x}")
+	for data, want := range map[string][2]bool{
+		"{a: x, ignored: x}": {false, false},
+		"{a: x, ignored: z}": {false, true},
+		"{a: z, ignored: x}": {true, true},
+	} {
+		if after := ignoring(data); [2]bool{after.Digest != before.Digest, after.Created != before.Created} != want {
+			t.Errorf("%s: the digests are %q and %q", data, after.Digest, after.Created)
+		}
+	}
+}
+
+func TestOnlyANamespaceProvidesANamespace(t *testing.T) {
+	if diff := cmp.Diff([]string{"app"}, ExternalNamespaces([]*component.Want{wantWith("ConfigMap/app/app")})); diff != "" {
+		t.Error(diff)
+	}
 }

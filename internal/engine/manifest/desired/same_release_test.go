@@ -47,3 +47,45 @@ func TestVersionOfAReleaseWithFiles(t *testing.T) {
 		}
 	}
 }
+
+func TestWhenAComponentIsTheSameAsItsRelease(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*Request)
+		want   bool
+	}{
+		"chart and values are the same":  {func(*Request) {}, true},
+		"neither has values":             {func(r *Request) { r.Inputs.Values, r.Record.ReleaseValues = map[string]any{}, ValuesDigest(nil) }, true},
+		"the chart has another version":  {func(r *Request) { r.Record.Artifact.Revision = "0.9.0" }, false},
+		"a value differs":                {func(r *Request) { r.Inputs.Values["a"] = 2 }, false},
+		"the last upgrade has failed":    {func(r *Request) { r.Record.ReleaseOutdated = true }, false},
+		"the takeover has already begun": {func(r *Request) { r.Record.Reason = "" }, false},
+	} {
+		req := updateOf(&record.Record{Release: &record.Release{}, Reason: record.StatusHelmRelease, Artifact: record.Artifact{Revision: "1.0.0"}})
+		req.Inputs.Values = map[string]any{"a": 1}
+		req.Record.ReleaseValues = ValuesDigest(req.Inputs.Values)
+		c.change(&req)
+		if got := req.IsSameRelease(&Rendered{Artifact: component.Artifact{Revision: "1.0.0"}}); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestWhichTargetsDifferFromTheRelease(t *testing.T) {
+	type values = map[string]any
+	for name, c := range map[string]struct {
+		target          string
+		ofRelease, ours values
+		want            int
+	}{
+		"the value differs":       {"a", values{"a": "x"}, values{"a": "z"}, 1},
+		"only another one does":   {"a", values{"a": "x", "b": "x"}, values{"a": "x", "b": "z"}, 0},
+		"the release lacks it":    {"a", values{}, values{"a": "z"}, 0},
+		"an optional one is gone": {"a", values{"a": "x"}, values{}, 0},
+		"there is no target":      {"", values{"a": "x"}, values{"a": "z"}, 0},
+	} {
+		comp := component.Component{Content: component.Content{ValuesFrom: []component.Reference{{TargetPath: c.target}}}}
+		if got := ChangedTargets(comp, &inputs.Set{Values: c.ours}, &record.Record{ReleaseInput: c.ofRelease}); len(got) != c.want {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}

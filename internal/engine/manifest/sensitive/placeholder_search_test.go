@@ -1,18 +1,24 @@
 package sensitive
 
 import (
+	"context"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 // derived is an object with what a chart makes of a password, next to another value.
@@ -246,5 +252,199 @@ data:
 
 	if diff := cmp.Diff([]string{"/data/sum"}, mustRender(t, in).LookedUp[idOf("ConfigMap", "x")]); diff != "" {
 		t.Errorf("secret leaves (-want +got):\n%s", diff)
+	}
+}
+
+func TestWhichNamesOnlyDifferByASecret(t *testing.T) {
+	swaps := []swap{{"", ""}, {"-47", "-36"}, {"ab", "bc"}}
+	for name, c := range map[string]struct {
+		real, other string
+		want        bool
+	}{
+		"one secret":               {"x-47", "x-36", true},
+		"two secrets":              {"ab-47x", "bc-36x", true},
+		"only the secret is there": {"x-47", "x-99", false},
+		"only its placeholder is":  {"x-99", "x-36", false},
+		"another letter differs":   {"x-47", "z-36", false},
+		"the real name goes on":    {"x-47x", "x-36", false},
+		"the other name goes on":   {"x-47", "x-36x", false},
+	} {
+		if got := differsOnlyBySwaps(idOf("A", c.real), idOf("A", c.other), swaps); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestWhichValuesOfATrialAreReal(t *testing.T) {
+	given := jsonvalue.Object(`{"a": "a", "l": ["a", "a"], "m": {"a": "a", "plain": "x"}}`)
+	hidden := jsonvalue.Object(`{"a": "b", "l": ["b", "b"], "m": {"a": "b", "plain": "x"}}`)
+	all := []string{"/a", "/l/0", "/l/1", "/m/a"}
+	if diff := cmp.Diff(all, changedLeaves(given, hidden, "")); diff != "" {
+		t.Error(diff)
+	}
+	for _, pointer := range all {
+		if got := changedLeaves(hidden, withReal(given, hidden, "", map[string]bool{pointer: true}), ""); !slices.Equal(got, []string{pointer}) {
+			t.Errorf("instead of %s, %q are real", pointer, got)
+		}
+	}
+}
+
+// The step after the rendering, such as post_build, has secret inputs of its own, and refuses their placeholders.
+func TestAnObjectThatNoTrialRendersIsSearchedForAllSecrets(t *testing.T) {
+	var template strings.Builder
+	for i := range 12 {
+		fmt.Fprintf(&template, "\n---\n%sdata: {url: 'db://{{ .Values.password }}@db', b: x}", configMap(fmt.Sprint("x", i)))
+	}
+	in := secretly(t, map[string]string{"templates/x.yaml": template.String()}, nil, map[string]any{"password": "Tz4kQ9wLm2"})
+	in.Post = func(_ context.Context, manifests []object.Manifest, variant spec.Variant) ([]object.Manifest, error) {
+		if variant == spec.WithoutSecrets {
+			return nil, errors.New("a placeholder is not valid")
+		}
+		return manifests, nil
+	}
+
+	out := mustRender(t, in)
+	if got := found(out); len(got) != 12 || !slices.Equal(got["ConfigMap/x11"], []string{"/data/url"}) {
+		t.Errorf("got %v", got)
+	}
+	if len(out.Notes) != 11 || out.Notes[10] != "The same applies to 2 more objects." {
+		t.Errorf("got the notes %q", out.Notes)
+	}
+}
+
+func TestWhichLookedUpFieldsNeedMoreThanOneComparison(t *testing.T) {
+	const secret = `{{ $found := (lookup "v1" "Secret" "app" "db").data }}` + "\n"
+	for name, template := range map[string]string{
+		"no character can be replaced": `data: {a: "{{ b64dec $found.schedule }}", b: x}`,
+		"the chart insists on it":      `data: {a: "db://{{ b64dec $found.password }}@db", b: x}{{ if ne (b64dec $found.password) "Tz4kQ9wLm2" }}{{ fail "no" }}{{ end }}`,
+	} {
+		in := helmChart(t, map[string]string{"templates/x.yaml": secret + configMap("x") + template})
+		in.Lookup = func(lookup.Query) (map[string]any, error) {
+			return secretNamed("db", map[string]string{"schedule": "* * * * *", "password": "Tz4kQ9wLm2"}), nil
+		}
+		if diff := cmp.Diff([]string{"/data/a"}, mustRender(t, in).LookedUp[idOf("ConfigMap", "x")]); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}
+
+// outputOf returns a rendering with ConfigMaps of some names.
+func outputOf(names string) *spec.Output {
+	out := &spec.Output{}
+	for name := range strings.FieldsSeq(names) {
+		out.Manifests = append(out.Manifests, object.Manifest{Object: testinput.Object("ConfigMap/" + name)})
+	}
+	return out
+}
+
+func TestWhichTrialIsTheClosest(t *testing.T) {
+	// The closest trial so far has the objects a and b, and two real values.
+	for name, c := range map[string]struct {
+		objects, realValues string
+		want                bool
+	}{
+		"it has more objects":             {"a b c", "/1 /2 /3", true},
+		"it has fewer real values":        {"a b", "/1", true},
+		"it has as many of them":          {"a b", "/1 /3", true},
+		"it has more real values":         {"a b", "/1 /2 /3", false},
+		"it has fewer objects and values": {"a", "/1", false},
+	} {
+		keepReal := strings.Fields(c.realValues)
+		rendered := outputOf(c.objects)
+		s := &placeholderSearch{out: outputOf("a b c"), closest: outputOf("a b"), keptReal: []string{"/4", "/5"}}
+		s.keepIfCloser(rendered, keepReal)
+		if got := s.closest == rendered; got != c.want || slices.Equal(s.keptReal, keepReal) != c.want {
+			t.Errorf("%s: got %t, and %q are real", name, got, s.keptReal)
+		}
+	}
+}
+
+func TestAnObjectWithARandomNameIsNotMissing(t *testing.T) {
+	s := &placeholderSearch{out: outputOf("same random switched")}
+	s.out.Nondeterministic = map[object.ID]component.Instability{idOf("ConfigMap", "random"): component.NondeterministicIdentity}
+	if got := s.missingIn(outputOf("same")); len(got) != 1 || got[0].ID().Name != "switched" {
+		t.Errorf("got %v", got)
+	}
+}
+
+func TestWhichMissingObjectsHaveASecretInTheirName(t *testing.T) {
+	const secret, placeholder = "hidden-name", "ijeefo-obnf"
+	for name, c := range map[string]struct{ objects, withPlaceholders, want string }{
+		"the name has it":                        {"a-" + secret, "b-" + placeholder, "a-" + secret},
+		"another object is only switched off":    {"a-" + secret + " switched", "b-" + placeholder, "a-" + secret},
+		"both renderings have such an object":    {"a-" + secret + " b-" + placeholder, "b-" + placeholder, ""},
+		"no name of that kind has a placeholder": {"a-" + secret, "other", ""},
+	} {
+		values := map[string]any{"a": secret}
+		s := &placeholderSearch{
+			in:               spec.Input{Values: values, Secrets: spec.Secrets{Sensitive: values}},
+			out:              outputOf(c.objects),
+			withPlaceholders: map[string]any{"a": placeholder},
+			secretInName:     map[object.ID]bool{},
+		}
+		rendered := outputOf(c.withPlaceholders)
+		s.noteSecretNames(rendered, s.missingIn(rendered))
+		got := ""
+		for id := range s.secretInName {
+			got += id.Name
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
+// With the Secret, the chart renders another object. So the first one is never compared.
+func TestAnObjectThatOnlyTheFirstRenderingHasIsSearchedForLookedUpSecrets(t *testing.T) {
+	in := helmChart(t, map[string]string{"templates/x.yaml": `
+{{- $password := (lookup "v1" "Secret" "app" "db").data.password | b64dec }}
+{apiVersion: v1, kind: Secret, metadata: {name: own}, stringData: {a: b}}
+{{- if not (lookup "v1" "Secret" .Release.Namespace "own") }}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {url: "db://app:{{ $password }}@db", b: x}}
+{{- end }}`})
+	in.Lookup = func(q lookup.Query) (map[string]any, error) {
+		if q.Name != "db" {
+			return nil, nil
+		}
+		return secretNamed("db", map[string]string{"password": "Tz4kQ9wLm2"}), nil
+	}
+	counted := &countingFS{FS: in.Files.FS}
+	in.Files.FS = counted
+	if diff := cmp.Diff([]string{"/data/url"}, mustRender(t, in).LookedUp[idOf("ConfigMap", "x")]); diff != "" || counted.reads != 2 {
+		t.Errorf("after %d renderings:\n%s", counted.reads, diff)
+	}
+}
+
+func TestTheSearchForValuesThatMustBeRealHasALimit(t *testing.T) {
+	values := map[string]any{}
+	template := configMap("x") + "data: {a: {{ .Values.v00 }}, b: x}\n"
+	for i := range 60 {
+		values[fmt.Sprintf("v%02d", i)] = fmt.Sprint("option-", i)
+		if i%6 == 0 {
+			template += fmt.Sprintf(`{{ if ne .Values.v%02d "option-%d" }}{{ fail "no" }}{{ end }}`, i, i)
+		}
+	}
+	in := secretly(t, map[string]string{"templates/x.yaml": template}, nil, values)
+	counted := &countingFS{FS: in.Files.FS}
+	in.Files.FS = counted
+	got := found(mustRender(t, in))
+	if diff := cmp.Diff(map[string][]string{"ConfigMap/x": {"/data/a"}}, got); diff != "" || counted.reads > maxTrials+2 {
+		t.Errorf("after %d renderings:\n%s", counted.reads, diff)
+	}
+}
+
+// A secret variable of post_build is an alternative without values.
+func TestPlainManifestsAreNoTemplatesInATrial(t *testing.T) {
+	in := files(t, map[string]string{"x.yaml": configMap("x") + `data: {a: "{{ no template }}", b: secret}`})
+	in.Secrets.Alternatives = []spec.Alternative{{}}
+	in.Post = func(_ context.Context, manifests []object.Manifest, variant spec.Variant) ([]object.Manifest, error) {
+		for _, manifest := range manifests {
+			jsonvalue.SetValueAt(manifest.Object.Object, "/data/b", fmt.Sprint(variant))
+		}
+		return manifests, nil
+	}
+	if diff := cmp.Diff(map[string][]string{"ConfigMap/x": {"/data/b"}}, found(mustRender(t, in))); diff != "" {
+		t.Error(diff)
 	}
 }

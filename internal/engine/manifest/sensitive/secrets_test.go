@@ -15,6 +15,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 // secretly makes an input whose values are secret ones, merged over others.
@@ -143,13 +145,16 @@ func TestSecretNamesAreRefused(t *testing.T) {
 		metadata string
 		refused  bool
 	}{
-		"the value":             {`{name: {{ .Values.password }}}`, true},
-		"a short value":         {`{name: "a-{{ .Values.pin }}"}`, true},
-		"two short values":      {`{name: "{{ .Values.pin }}-{{ .Values.short | lower }}-x"}`, true},
-		"a namespace":           {`{name: a, namespace: "n{{ .Values.pin }}"}`, true},
-		"a choice of names":     {`{name: {{ ternary "large" "small" (gt (int .Values.size) 2) }}}`, false},
-		"a name that is alike":  {`{name: a-471}`, false},
-		"a number of instances": {`{name: "a-{{ sub 9 .Values.size }}"}`, false},
+		"the value":                            {`{name: {{ .Values.password }}}`, true},
+		"a short value":                        {`{name: "a-{{ .Values.pin }}"}`, true},
+		"two short values":                     {`{name: "{{ .Values.pin }}-{{ .Values.short | lower }}-x"}`, true},
+		"a namespace":                          {`{name: a, namespace: "n{{ .Values.pin }}"}`, true},
+		"a choice of names":                    {`{name: {{ ternary "large" "small" (gt (int .Values.size) 2) }}}`, false},
+		"a name that is alike":                 {`{name: a-471}`, false},
+		"a number of instances":                {`{name: "a-{{ sub 9 .Values.size }}"}`, false},
+		"a checksum in the name":               {`{name: "a-{{ sha256sum .Values.password }}"}`, true},
+		"a checksum in the namespace":          {`{name: a, namespace: "{{ sha1sum .Values.password }}"}`, true},
+		"a choice beside a name that is alike": {`{name: hidden-name-{{ ternary "large" "small" (gt (int .Values.size) 2) }}}`, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := secretly(t, map[string]string{"templates/x.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: " + test.metadata + "}"},
@@ -294,5 +299,51 @@ func TestOnlyShownFieldsNeedAPassForLookedUpSecrets(t *testing.T) {
 		if passes != want {
 			t.Errorf("with OnlyNamesShown = %v: %d passes, want %d", onlyNames, passes, want)
 		}
+	}
+}
+
+func TestWhichFieldsContainASecret(t *testing.T) {
+	for name, c := range map[string]struct{ content, want string }{
+		"a text":                  {"spec: {a: 'x Zq9-x7Tk2', b: x}", "/spec/a"},
+		"a number":                {"spec: {a: 4711}", "/spec/a"},
+		"the second item":         {"spec: {l: [x, Zq9-x7Tk2]}", "/spec/l/1"},
+		"a key":                   {"spec: {m: {key-Zq9-x7Tk2: x}}", "/spec/m"},
+		"a key at the top":        {"{key-Zq9-x7Tk2: x, a: Zq9-x7Tk2}", "/a"},
+		"the name of the object":  {"metadata: {name: Zq9-x7Tk2}", ""},
+		"a boolean that is alike": {"spec: {a: true}", ""},
+	} {
+		got := pointersToSecrets(testinput.Object("A/a", c.content).Object, "", redact.New("Zq9-x7Tk2", "4711", "true"))
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
+func TestTheNotesOfAChartHideEachSortOfSecret(t *testing.T) {
+	in := secretly(t, map[string]string{
+		"templates/x.yaml":    configMap("x"),
+		"templates/NOTES.txt": "plain\n{{ trunc 6 .Values.password }}\n{{ .Values.token }}\nfrom-a-file",
+		"values.schema.json":  `{"properties": {"token": {"pattern": "^Zq9"}}}`,
+	}, nil, map[string]any{"password": "S3cr3t-Long", "token": "Zq9-x7Tk2"})
+	in.Secrets.Decrypted = []string{"from-a-file"}
+	want := "plain" + strings.Repeat("\n"+redact.Redacted, 3)
+	if diff := cmp.Diff(want, mustRender(t, in).ChartInfo.Notes); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestOnlyTheFirstAlternativeRefusesAName(t *testing.T) {
+	in := secretly(t, map[string]string{"templates/x.yaml": configMap("{{ .Values.password }}")}, nil, map[string]any{"password": "hidden-name"})
+	// The password is sensitive, but not write-only.
+	in.Secrets.Alternatives = append(in.Secrets.Alternatives, spec.Alternative{Values: in.Values})
+	_, err := new(Renderer).Render(t.Context(), in)
+	wantProblems(t, err, "its name or namespace contains a sensitive value")
+}
+
+func TestARenderingForAComparisonIsNotSearched(t *testing.T) {
+	in := secretly(t, map[string]string{"templates/x.yaml": configMap("x")}, nil, map[string]any{"password": "hidden-name"})
+	in.ForComparison = true
+	if got := mustRender(t, in).Secrets; got != nil {
+		t.Errorf("got %v", got)
 	}
 }

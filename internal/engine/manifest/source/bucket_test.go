@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/minio/minio-go/v7"
 
 	"github.com/kubewave/terraform-provider-component/test/servers/bucket"
 )
@@ -166,4 +167,29 @@ func TestBucketThatMoves(t *testing.T) {
 	from.Access.Cache = nil
 	_, err = from.At(first).Load(t.Context())
 	wantError(t, err, "its files have changed in the meantime")
+}
+
+func TestAFileThatChangesAfterTheList(t *testing.T) {
+	withoutLogins(t)
+	for name, c := range map[string]struct {
+		change func(*minio.ObjectInfo)
+		want   string
+	}{
+		"it is as listed":    {func(*minio.ObjectInfo) {}, ""},
+		"it is replaced":     {func(file *minio.ObjectInfo) { file.ETag = "former" }, "have changed in the meantime"},
+		"it is deleted":      {func(file *minio.ObjectInfo) { file.Key = "gone.yaml" }, "have changed in the meantime"},
+		"it has a byte more": {func(file *minio.ObjectInfo) { file.Size-- }, "expected 3 bytes"},
+		"it has a byte less": {func(file *minio.ObjectInfo) { file.Size++ }, "expected 5 bytes"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			from := Bucket{Endpoint: serve(t, bucketOf(t, "", map[string]string{"a.yaml": "a: 1"})), Name: bucket.Name}
+			client, listed, err := from.logInAndList(t.Context(), false)
+			if err != nil {
+				t.Fatal(err)
+			}
+			c.change(&listed[0])
+			_, err = from.downloadFile(t.Context(), client, listed[0])
+			wantOutcome(t, err, c.want)
+		})
+	}
 }

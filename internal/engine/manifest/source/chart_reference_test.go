@@ -36,11 +36,16 @@ func TestChartReferences(t *testing.T) {
 		"a tag after a repository":           {oci, "app:1.0.0", "1.0.0", inOCI},
 		"a digest": {"", oci + "/app@sha256:0", "",
 			RepositoryChart{Repository: oci, Name: "app", Digest: "sha256:0"}},
-		"an archive":                            {"", web + "/app.tgz", "1.0.0", HTTP{URL: web + "/app.tgz", Chart: true}},
-		"a folder":                              {"", "app", "", HelmChart{Path: "app"}},
-		"a path ignores repository and version": {web, "./app", "9.9.9", HelmChart{Path: "./app"}},
-		"a folder as the repository":            {"./charts", "app", "", HelmChart{Path: "./charts/app"}},
-		"a folder wins over a repository name":  {"", "charts/app", "", HelmChart{Path: "charts/app"}},
+		"an archive":                             {"", web + "/app.tgz", "1.0.0", HTTP{URL: web + "/app.tgz", Chart: true}},
+		"a folder":                               {"", "app", "", HelmChart{Path: "app"}},
+		"a path ignores repository and version":  {web, "./app", "9.9.9", HelmChart{Path: "./app"}},
+		"a folder as the repository":             {"./charts", "app", "", HelmChart{Path: "./charts/app"}},
+		"a folder wins over a repository name":   {"", "charts/app", "", HelmChart{Path: "charts/app"}},
+		"an archive in a bucket":                 {"", "s3://team/app.tgz", "", HTTP{URL: "s3://team/app.tgz", Chart: true}},
+		"a path with a backslash":                {web, `.\app`, "", HelmChart{Path: `.\app`}},
+		"a hidden folder":                        {web, ".app", "", HelmChart{Path: ".app"}},
+		"a relative path ignores the repository": {web, "charts/app", "", HelmChart{Path: "charts/app"}},
+		"an absolute path need not exist":        {"", filepath.Join(folder, "none"), "", HelmChart{Path: filepath.Join(folder, "none")}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := ChartReference{Repository: test.repository, Name: test.name, Version: test.version}.Source()

@@ -225,3 +225,37 @@ func TestLinksOutOfAChart(t *testing.T) {
 		t.Errorf("it says %v", err)
 	}
 }
+
+func TestTheLimitsOfAnEntry(t *testing.T) {
+	for name, c := range map[string]struct {
+		entry         string
+		before, count int
+		want          string
+	}{
+		"the longest name":   {entry: strings.Repeat("a", maxName)},
+		"one byte more":      {entry: strings.Repeat("a", maxName+1), want: "can have at most"},
+		"the last entry":     {entry: "a", count: maxEntries - 1},
+		"one entry more":     {entry: "a", count: maxEntries, want: "more than 200000 files"},
+		"the last byte":      {entry: "a", before: maxArchive - 1},
+		"one byte beyond it": {entry: "a", before: maxArchive, want: "more than 256 MiB"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := newUnpacker("the archive")
+			u.size = int64(c.before)
+			u.count = c.count
+			u.tar = tar.NewReader(strings.NewReader(""))
+			wantOutcome(t, u.addTarEntry(&tar.Header{Name: c.entry, Typeflag: tar.TypeReg, Size: 1}), c.want)
+		})
+	}
+}
+
+func TestTheLastEntryOfANameWins(t *testing.T) {
+	file := tar.Header{Name: "a", Linkname: "file"}
+	link := tar.Header{Name: "a", Linkname: "b", Typeflag: tar.TypeSymlink}
+	for want, entries := range map[string][]tar.Header{"file": {link, file}, "target": {file, link}} {
+		files, err := unpack(t.Context(), bytes.NewReader(tarred(t, append(entries, tar.Header{Name: "b", Linkname: "target"})...)))
+		if got, _ := files["a"].Content(); string(got) != want || err != nil {
+			t.Errorf("got %q, want %q: %v", got, want, err)
+		}
+	}
+}

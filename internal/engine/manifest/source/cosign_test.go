@@ -2,15 +2,25 @@ package source
 
 import (
 	"archive/tar"
+	"bytes"
 	"crypto"
+	"crypto/ecdh"
 	"crypto/ecdsa"
 	"crypto/ed25519"
 	"crypto/elliptic"
 	"crypto/rand"
 	"crypto/rsa"
+	"crypto/x509"
+	"encoding/base64"
+	"encoding/pem"
+	"fmt"
+	"maps"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
+
+	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 
 	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
@@ -201,4 +211,200 @@ func TestKeysThatCannotBeRead(t *testing.T) {
 			}
 		})
 	}
+}
+
+// signedClaim returns a claim with the signature of an Ed25519 key.
+func signedClaim(key ed25519.PrivateKey, envelope, payload string) claim {
+	text := payload
+	if envelope != "" {
+		text = fmt.Sprintf("DSSEv1 %d %s %d %s", len(envelope), envelope, len(payload), payload)
+	}
+	return claim{Type: envelope, Payload: []byte(payload), Signature: ed25519.Sign(key, []byte(text))}
+}
+
+func TestWhichClaimsApproveAnArtifact(t *testing.T) {
+	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	stranger := ed25519.NewKeyFromSeed(bytes.Repeat([]byte{1}, ed25519.SeedSize))
+	simple := func(kind, hash string) string {
+		return `{"critical": {"type": "` + kind + `", "image": {"docker-manifest-digest": "sha256:` + hash + `"}}}`
+	}
+	statement := func(predicate string) string {
+		return `{"predicateType": "` + predicate + `", "subject": [{"digest": {"sha256": "b"}}, {"digest": {"sha256": "a"}}]}`
+	}
+	good := signedClaim(key, "", simple(simpleType, "a"))
+	edited := signedClaim(key, "", simple(simpleType, "b"))
+	edited.Payload = good.Payload
+	rewrapped := signedClaim(key, "text/plain", statement(signPredicate))
+	rewrapped.Type = statementType
+	attestation := signedClaim(key, statementType, statement("https://slsa.dev/provenance/v1"))
+
+	const unsigned, otherKey, otherArtifact = "is not signed", "not with cosign_key", "for a different artifact"
+	for name, c := range map[string]struct {
+		claims []claim
+		want   string
+	}{
+		"a signature":                           {[]claim{good}, ""},
+		"a statement about two artifacts":       {[]claim{signedClaim(key, statementType, statement(signPredicate))}, ""},
+		"a signature after a stranger's":        {[]claim{signedClaim(stranger, "", simple(simpleType, "a")), good}, ""},
+		"a signature of another type":           {[]claim{signedClaim(key, "", simple("an attestation", "a"))}, unsigned},
+		"a signature in an envelope":            {[]claim{signedClaim(key, statementType, simple(simpleType, "a"))}, unsigned},
+		"a statement without an envelope":       {[]claim{signedClaim(key, "", statement(signPredicate))}, unsigned},
+		"a statement in another envelope":       {[]claim{signedClaim(key, "text/plain", statement(signPredicate))}, unsigned},
+		"a statement about the build":           {[]claim{attestation}, unsigned},
+		"a payload with a malformed field":      {[]claim{signedClaim(key, "", `{"subject": 1, `+simple(simpleType, "a")[1:])}, unsigned},
+		"the payload is edited":                 {[]claim{edited}, otherKey},
+		"the envelope is edited":                {[]claim{rewrapped}, otherKey},
+		"a stranger signs what the key attests": {[]claim{signedClaim(stranger, "", simple(simpleType, "a")), attestation}, otherKey},
+		"the key has signed another artifact":   {[]claim{signedClaim(key, "", simple(simpleType, "b"))}, otherArtifact},
+	} {
+		t.Run(name, func(t *testing.T) {
+			wantOutcome(t, checkClaims(c.claims, []crypto.PublicKey{key.Public()}, "sha256:a"), c.want)
+		})
+	}
+}
+
+func TestWhichSignaturesAreThoseOfAKey(t *testing.T) {
+	keys, strangers := signers(t), signers(t)
+	for name, c := range map[string]struct {
+		key  string
+		hash crypto.Hash
+	}{
+		"ECDSA":              {"ECDSA", crypto.SHA256},
+		"ECDSA with SHA-384": {"ECDSA", crypto.SHA384},
+		"RSA":                {"RSA", crypto.SHA256},
+		"RSA with SHA-512":   {"RSA", crypto.SHA512},
+		"Ed25519":            {"Ed25519", 0},
+		"Ed25519ph":          {"Ed25519", crypto.SHA512},
+	} {
+		signed := []byte("a text")
+		if c.hash != 0 {
+			hasher := c.hash.New()
+			hasher.Write(signed)
+			signed = hasher.Sum(nil)
+		}
+		signature, err := keys[c.key].Sign(rand.Reader, signed, c.hash)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		got := map[string]bool{
+			"its text":     hasSigned(keys[c.key].Public(), []byte("a text"), signature),
+			"another text": hasSigned(keys[c.key].Public(), []byte("a test"), signature),
+			"another key":  hasSigned(strangers[c.key].Public(), []byte("a text"), signature),
+		}
+		if !maps.Equal(got, map[string]bool{"its text": true, "another text": false, "another key": false}) {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
+
+func TestWhichTypesOfKeysAreRead(t *testing.T) {
+	long, _ := signers(t)["RSA"].Public().(*rsa.PublicKey)
+	exchange, err := ecdh.X25519().GenerateKey(rand.Reader)
+	if err != nil {
+		t.Fatal(err)
+	}
+	forExchange, err := x509.MarshalPKIXPublicKey(exchange.PublicKey())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		block pem.Block
+		want  string
+	}{
+		"RSA in PKCS #1":        {pem.Block{Type: "RSA PUBLIC KEY", Bytes: x509.MarshalPKCS1PublicKey(long)}, ""},
+		"a key that can't sign": {pem.Block{Type: "PUBLIC KEY", Bytes: forExchange}, "are not supported"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			wantOutcome(t, Verify{CosignKey: string(pem.EncodeToMemory(&c.block))}.Check(), c.want)
+		})
+	}
+}
+
+func TestWhichReferrersMayBeBundles(t *testing.T) {
+	const other = "application/spdx+json"
+	for name, c := range map[string]struct {
+		at   ocispec.Descriptor
+		want bool
+	}{
+		"it has the type of a bundle": {ocispec.Descriptor{ArtifactType: bundleType + ".v0.3+json"}, true},
+		"it has its annotation":       {ocispec.Descriptor{ArtifactType: other, Annotations: map[string]string{bundleContent: "dsse-envelope"}}, true},
+		"it has no type":              {ocispec.Descriptor{}, true},
+		"it has the empty type":       {ocispec.Descriptor{ArtifactType: ocispec.MediaTypeEmptyJSON}, true},
+		"it is a list of packages":    {ocispec.Descriptor{ArtifactType: other}, false},
+	} {
+		if got := mayBeBundle(c.at); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestAMalformedBundleHasNoClaims(t *testing.T) {
+	const envelope = `{"dsseEnvelope": {"signatures": [{"sig": "YQ=="}, {"sig": "Yg=="}], "payload": %s}}`
+	for payload, want := range map[string]int{`"e30="`: 2, "1": 0} {
+		if got := claimsOf(fmt.Appendf(nil, envelope, payload)); len(got) != want {
+			t.Errorf("with the payload %s, got %v", payload, got)
+		}
+	}
+}
+
+func TestWhichLayersHaveASignature(t *testing.T) {
+	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	for name, c := range map[string]struct{ mediaType, suffix, want string }{
+		"a layer of cosign":           {simpleSigning, "", ""},
+		"a layer of another type":     {"application/json", "", "is not signed"},
+		"its signature is not base64": {simpleSigning, "!", "is not signed"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPublisher(t)
+			digest := digestOf([]byte("an artifact"))
+			signed := signedClaim(key, "", `{"critical": {"type": "`+simpleType+`", "image": {"docker-manifest-digest": "`+digest+`"}}}`)
+			layer := p.layer(c.mediaType, signed.Payload)
+			layer.Annotations = map[string]string{simpleSignature: base64.StdEncoding.EncodeToString(signed.Signature) + c.suffix}
+			if err := p.repository.Tag(t.Context(), p.manifest(layer), strings.Replace(digest, ":", "-", 1)+".sig"); err != nil {
+				t.Fatal(err)
+			}
+			wantOutcome(t, p.chart.Access.checkCosignSignature(t.Context(), p.chart.address(), digest, publicKey(t, key)), c.want)
+		})
+	}
+}
+
+func TestSignaturesThatCannotBeRead(t *testing.T) {
+	const unreadable = "the signatures cannot be read"
+	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	for name, c := range map[string]struct{ predicate, refused, want string }{
+		"a bundle is enough":         {registry.ApprovedPredicate, ".sig", ""},
+		"a signature is enough":      {"", "/referrers/", ""},
+		"the signature is refused":   {"", ".sig", unreadable},
+		"its layer is refused":       {"", "/blobs/", unreadable},
+		"its manifest is refused":    {"", "/manifests/sha256:", unreadable},
+		"the list of bundles is":     {registry.ApprovedPredicate, "/referrers/", unreadable},
+		"the layer of the bundle is": {registry.ApprovedPredicate, "/blobs/", unreadable},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var refuses atomic.Bool
+			_, address, known := openRegistry(t, func(next http.Handler) http.Handler {
+				return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+					if refuses.Load() && strings.Contains(r.URL.Path, c.refused) {
+						w.WriteHeader(http.StatusBadRequest)
+						return
+					}
+					next.ServeHTTP(w, r)
+				})
+			})
+			digest := tagged(t, address+"/app", known, "a")
+			sign(t, known, address+"/app", digest, registry.Signature{Signer: key, Predicate: c.predicate})
+			refuses.Store(true)
+			wantOutcome(t, Downloader{Registries: known}.checkCosignSignature(t.Context(), address+"/app", digest, publicKey(t, key)), c.want)
+		})
+	}
+}
+
+func TestAnArtifactOfThisProcessStillNeedsItsSignature(t *testing.T) {
+	_, address, known := openRegistry(t, nil)
+	from := OCI{URL: address + "/app", Digest: tagged(t, address+"/app", known, "a"), Access: Downloader{Registries: known}}
+	wantOutcome(t, loadAll(t, from), "")
+
+	from.Verify.CosignKey = "no key"
+	wantOutcome(t, loadAll(t, from), "cosign_key: the value contains no PEM-encoded public key")
 }

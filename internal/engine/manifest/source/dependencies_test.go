@@ -3,6 +3,7 @@ package source
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -11,7 +12,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
 	"helm.sh/helm/v3/pkg/chart"
@@ -290,4 +293,82 @@ func TestWhenHelmignoreApplies(t *testing.T) {
 	}
 	_, err = complete(t.Context(), Files{"Chart.yaml": chartYAML, ".helmignore": "a/**"}, ".", Downloader{})
 	wantError(t, err, ".helmignore: double-star (**) syntax is not supported")
+}
+
+func TestWhichVersionOfADependencyIsWanted(t *testing.T) {
+	const team, other = "https://team.example", "https://other.example"
+	entry := func(name, version, repository string) string {
+		return fmt.Sprintf("{name: %s, version: %q, repository: %q}", name, version, repository)
+	}
+	for name, c := range map[string]struct {
+		wanted, locked string
+		isPresent      bool
+		want           string
+	}{
+		"the lock has it":            {entry("lib", "1.x", team), entry("lib", "1.1.0", team), false, "1.1.0"},
+		"any version will do":        {entry("lib", "", team), entry("lib", "1.1.0", team), false, "1.1.0"},
+		"the lock resolves an alias": {entry("lib", "1.x", "@team"), entry("lib", "1.1.0", team), false, "1.1.0"},
+		"the lock has another chart": {entry("lib", "1.x", team), entry("db", "1.1.0", team), false, ""},
+		"it has another repository":  {entry("lib", "1.x", team), entry("lib", "1.1.0", other), false, ""},
+		"it has another version":     {entry("lib", "1.x", team), entry("lib", "2.0.0", team), false, ""},
+		"then charts/ may have it":   {entry("lib", "1.x", team), entry("lib", "2.0.0", team), true, "1.x"},
+		"a chart is listed twice": {
+			entry("lib", "1.x", team) + "," + entry("lib", "1.x", team), entry("lib", "1.1.0", team) + "," + entry("lib", "1.2.0", team), false, "1.1.0 1.2.0",
+		},
+	} {
+		files := fstest.MapFS{
+			"Chart.yaml": {Data: []byte("dependencies: [" + c.wanted + "]")},
+			"Chart.lock": {Data: []byte("dependencies: [" + c.locked + "]")},
+		}
+		var present []subchart
+		if c.isPresent {
+			present = []subchart{{chartVersion: chartVersion{"lib", "1.3.0"}}}
+		}
+
+		wanted, err := wantedDependencies(files, ".", present)
+		var versions []string
+		for _, dependency := range wanted {
+			versions = append(versions, dependency.Version)
+		}
+		if got := strings.Join(versions, " "); got != c.want || (err != nil) != (c.want == "") {
+			t.Errorf("%s: got %q, %v", name, got, err)
+		}
+	}
+}
+
+func TestWhichSubchartsAChartGets(t *testing.T) {
+	const lib = "{name: lib, version: 1.0.0, repository: 'file://../lib'}"
+	for name, c := range map[string]struct {
+		dependency string
+		// inCharts is the folder and the Chart.yaml of a subchart that the chart has.
+		inCharts    [2]string
+		want, fails string
+	}{
+		"it is fetched":                {dependency: lib, want: "lib/Chart.yaml lib/fetched"},
+		"the chart has it":             {dependency: lib, inCharts: [2]string{"own", "{name: lib, version: 1.0.0}"}, want: "own/Chart.yaml"},
+		"it has another version":       {dependency: lib, inCharts: [2]string{"old", "{name: lib, version: 0.9.0}"}, want: "lib/Chart.yaml lib/fetched"},
+		"Helm ignores that folder":     {dependency: lib, inCharts: [2]string{"_old", "{name: lib, version: 1.0.0}"}, want: "_old/Chart.yaml lib/Chart.yaml lib/fetched"},
+		"an unlisted one has its name": {dependency: lib, inCharts: [2]string{"lib", "{name: db, version: 1.0.0}"}, want: "lib-other/Chart.yaml lib-other/fetched lib/Chart.yaml"},
+		"a subchart is malformed":      {dependency: lib, inCharts: [2]string{"old", "["}, fails: "charts/old"},
+		"the folder has another one":   {dependency: "{name: db, repository: 'file://../lib'}", fails: "does not contain the chart db"},
+		"the folder is too old":        {dependency: "{name: lib, version: 2.x, repository: 'file://../lib'}", fails: "has version 1.0.0"},
+		"its name is a path":           {dependency: "{name: a/lib, repository: 'file://../lib'}", fails: "its name is not valid"},
+		"its name leads upwards":       {dependency: "{name: '..', repository: 'file://../lib'}", fails: "its name is not valid"},
+		"it has no repository":         {dependency: "{name: lib}", fails: "has no repository"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			files := Files{"app/Chart.yaml": "dependencies: [" + c.dependency + "]", "lib/Chart.yaml": "{name: lib, version: 1.0.0}", "lib/fetched": ""}
+			if folder := c.inCharts[0]; folder != "" {
+				files["app/charts/"+folder+"/Chart.yaml"] = c.inCharts[1]
+			}
+			built, err := complete(t.Context(), files, "app", Downloader{})
+			wantOutcome(t, err, c.fails)
+			if err != nil {
+				return
+			}
+			if got := strings.ReplaceAll(strings.Join(filesIn(t, built.FS)[1:], " "), "app/charts/", ""); got != c.want {
+				t.Errorf("got %q", got)
+			}
+		})
+	}
 }

@@ -85,3 +85,30 @@ func TestWhichEndpointsAreAmazons(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichRepositoryGetsThePasswordOfHelm(t *testing.T) {
+	const team = "https://charts.example/team"
+	t.Setenv("HELM_REPOSITORY_CONFIG", filepath.Join(write(t, map[string]string{"helm.yaml": `repositories:
+- {name: open, url: "` + team + `"}
+- {name: team, url: "` + team + `/", username: me, password: of-helm}
+- {name: cdn, url: "https://cdn.example", password: of-helm, pass_credentials_all: true}
+- {name: bucket, url: "s3://team", password: of-helm}`}), "helm.yaml"))
+	for name, c := range map[string]struct {
+		repository string
+		block      Registry
+		password   string
+		isPassed   bool
+	}{
+		"the same repository":        {team, Registry{}, "of-helm", false},
+		"a folder in it":             {team + "/more", Registry{}, "", false},
+		"the block has a password":   {team, Registry{URL: team, Password: "own"}, "own", false},
+		"the block passes it on":     {team, Registry{URL: team, PassCredentials: true}, "of-helm", true},
+		"Helm passes it on":          {"https://cdn.example", Registry{}, "of-helm", true},
+		"the repository is a bucket": {"s3://team", Registry{}, "", false},
+	} {
+		got := Downloader{Registries: Registries{c.block}}.withHelmLogin(c.repository).For(c.repository)
+		if got.Password != c.password || got.PassCredentials != c.isPassed {
+			t.Errorf("%s: got the password %q, which is passed on: %t", name, got.Password, got.PassCredentials)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -230,5 +231,71 @@ func TestAnInterruptionConcernsOne(t *testing.T) {
 	}
 	if err := <-second; err != nil {
 		t.Error(err)
+	}
+}
+
+func TestWhichReferencesAreExpectedToMove(t *testing.T) {
+	const web = "https://example.com/a"
+	for name, c := range map[string]struct {
+		from             Moving
+		isNamed, isLoose bool
+	}{
+		"a URL":                     {HTTP{URL: web}, true, true},
+		"a URL with a digest":       {HTTP{URL: web, Digest: "sha256:a"}, false, false},
+		"the URL of a chart":        {HTTP{URL: web, Chart: true}, true, false},
+		"an artifact with a digest": {OCI{Digest: "sha256:a"}, false, false},
+		"an artifact in a version":  {OCI{Version: "1.0.0"}, true, false},
+		"an artifact in a range":    {OCI{Version: "1.0"}, true, true},
+		"a chart in a version":      {RepositoryChart{Version: "v1.0.0"}, true, false},
+		"the installed chart":       {RepositoryChart{Installed: "1.0.0"}, true, false},
+		"a chart with a digest":     {RepositoryChart{Digest: "sha256:a"}, true, false},
+		"the latest chart":          {RepositoryChart{}, true, true},
+	} {
+		if got := c.from.Reference(); (got.Name != "") != c.isNamed || got.Loose != c.isLoose {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
+
+func TestWhichSettingsMakeAURLAnotherReference(t *testing.T) {
+	const web = "https://example.com/a"
+	for want, from := range map[string]HTTP{
+		web:                          {},
+		web + " (Accept: a)":         {Headers: map[string]string{"Accept": "a"}},
+		web + " (digest in X-Sum)":   {DigestHeader: "X-Sum"},
+		web + " (revision in X-Tag)": {RevisionHeader: "X-Tag"},
+	} {
+		from.URL = web
+		if got := from.Reference().Name; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestWhichErrorsSayThatAPinIsLost(t *testing.T) {
+	for name, c := range map[string]struct {
+		digest string
+		status statusError
+		want   bool
+	}{
+		"the content is missing":  {"sha256:a", http.StatusNotFound, true},
+		"it is gone":              {"sha256:a", http.StatusGone, true},
+		"the server has an error": {"sha256:a", http.StatusInternalServerError, false},
+		"no plan has used it":     {"", http.StatusNotFound, false},
+	} {
+		if got := explainLostPin(Pin{Digest: c.digest}, c.status); strings.Contains(got.Error(), "plan again") != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
+
+func TestWhatIsTooLargeForTheCache(t *testing.T) {
+	cache := NewCache(t.TempDir())
+	cache.limit = 1000
+	for size, want := range map[int]bool{250: true, 251: false} {
+		cache.Put(fmt.Sprint(size), make([]byte, size))
+		if _, got := cache.Get(fmt.Sprint(size)); got != want {
+			t.Errorf("%d bytes are kept: %t", size, got)
+		}
 	}
 }

@@ -72,7 +72,13 @@ func TestOCI(t *testing.T) {
 		"titles that differ by case": {[]ociLayer{{text, "a", []byte("1")}, {text, "A", []byte("2")}}, nil, "only by case"},
 		"a hostile archive": {[]ociLayer{{flux, "", tarred(t, tar.Header{Name: "../x", Linkname: "x"})}}, nil,
 			"is a path outside the archive"},
-		"no archive": {[]ociLayer{{flux, "", []byte("hello")}}, nil, "not a gzipped tar archive"},
+		"no archive":        {[]ociLayer{{flux, "", []byte("hello")}}, nil, "not a gzipped tar archive"},
+		"a layer of Docker": {[]ociLayer{{"application/vnd.docker.image.rootfs.diff.tar.gzip", "", packed}}, map[string]string{"base/a.yaml": "a"}, ""},
+		"two folders of ORAS": {[]ociLayer{{flux, "base", packed}, {flux, "b", tarred(t, tar.Header{Name: "b/c", Linkname: "c"})}},
+			map[string]string{"base/a.yaml": "a", "b/c": "c"}, ""},
+		"two folders with one file":          {[]ociLayer{{flux, "a", packed}, {flux, "b", tarred(t, tar.Header{Name: "base/a.yaml", Linkname: "c"})}}, nil, "two files with the name"},
+		"an unusable file beside an archive": {[]ociLayer{{flux, "", packed}, {text, "../b", []byte("b")}}, map[string]string{"base/a.yaml": "a"}, ""},
+		"the root as a title":                {[]ociLayer{{text, ".", []byte("a")}}, nil, "a file without a name"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			source := OCI{URL: address, Digest: pushed(t, address, known, test.layers...)}

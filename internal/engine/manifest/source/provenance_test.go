@@ -2,6 +2,8 @@ package source
 
 import (
 	"bytes"
+	"errors"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -10,6 +12,7 @@ import (
 
 	"github.com/ProtonMail/go-crypto/openpgp"
 	"github.com/ProtonMail/go-crypto/openpgp/armor"
+	"github.com/ProtonMail/go-crypto/openpgp/clearsign"
 	"helm.sh/helm/v3/pkg/provenance"
 	helmregistry "helm.sh/helm/v3/pkg/registry"
 	"helm.sh/helm/v3/pkg/repo"
@@ -136,4 +139,57 @@ func TestProvenanceInARegistry(t *testing.T) {
 	expectChart(t.Context(), t, chart, "")
 	chart.Repository = address + "/unsigned"
 	expectChart(t.Context(), t, chart, "the registry has no provenance file for it")
+}
+
+func TestWhichSignedDigestsAreThoseOfAChart(t *testing.T) {
+	signer, public := pgpSigner(t)
+	archive := []byte("an archive")
+	own, other := digestOf(archive), digestOf(nil)
+	for name, c := range map[string]struct{ keyring, text, want string }{
+		"it is the second file":       {public, "name: a\n...\nfiles: {a.tgz: '" + other + "', b.tgz: '" + own + "'}", ""},
+		"only the metadata has it":    {public, "files: {a.tgz: '" + own + "'}\n...\nfiles: {}", "expected digest none"},
+		"another field is malformed":  {public, "name: a\n...\nfiles: {a.tgz: '" + own + "'}\nimages: [a]", "contains no digests"},
+		"the keyring has no real key": {"no key", "name: a\n...\nfiles: {a.tgz: '" + own + "'}", "keyring: the value contains no armored public key"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var file bytes.Buffer
+			writer, err := clearsign.Encode(&file, signer.PrivateKey, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if _, err := io.WriteString(writer, c.text); errors.Join(err, writer.Close()) != nil {
+				t.Fatal("the text cannot be signed")
+			}
+			wantOutcome(t, checkProvenance(archive, file.Bytes(), c.keyring), c.want)
+		})
+	}
+}
+
+func TestACachedProvenanceFileIsCheckedAgain(t *testing.T) {
+	signer, public := pgpSigner(t)
+	_, other := pgpSigner(t)
+	file, _, signature := signedChart(t, signer)
+	folder := filepath.Dir(file)
+	for name, content := range map[string]string{
+		file + ".prov":                      string(signature),
+		filepath.Join(folder, "index.yaml"): "{apiVersion: v1, entries: {page: [{version: 1.0.0, urls: [page-1.0.0.tgz]}]}}",
+	} {
+		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	server := serving(t, httptest.NewServer, http.FileServer(http.Dir(folder)))
+	chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{Cache: NewCache(t.TempDir())}}
+	chart.pin = resolved(t, chart)
+	expect := func(keyring, want string) {
+		t.Helper()
+		forget()
+		chart.Verify.Keyring = keyring
+		expectChart(t.Context(), t, chart, want)
+	}
+
+	expect(public, "")
+	expect(other, "a key that is not in keyring")
+	server.Close()
+	expect(public, "")
 }

@@ -4,6 +4,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 )
 
@@ -67,4 +68,62 @@ func TestRequestsShareTheirConnection(t *testing.T) {
 	// Other settings do not get that connection.
 	_, err := Downloader{Registries: Registries{{URL: server.URL}}}.fetch(t.Context(), server.URL, server.URL, 100)
 	wantError(t, err, "certificate")
+}
+
+func TestWhichURLsHaveTheSameHost(t *testing.T) {
+	for other, want := range map[string]bool{
+		"https://Charts.Example:443/b": true,
+		"http://charts.example/a":      false,
+		"https://charts.example:8443":  false,
+		"https://cdn.charts.example":   false,
+		"https://charts.example:port":  false,
+		"":                             false,
+	} {
+		if sameHost("https://charts.example/a", other) != want || sameHost(other, "https://charts.example/a") != want {
+			t.Errorf("%q: want %t", other, want)
+		}
+	}
+}
+
+func TestWhichCredentialsARequestGets(t *testing.T) {
+	for name, c := range map[string]struct {
+		block Registry
+		want  string
+	}{
+		"none":            {Registry{}, ""},
+		"a token":         {Registry{Token: "a"}, "Bearer a"},
+		"only a name":     {Registry{Username: "a"}, "Basic YTo="},
+		"only a password": {Registry{Password: "a"}, "Basic OmE="},
+	} {
+		request := &http.Request{Header: http.Header{}}
+		c.block.authorize(request)
+		if got := request.Header.Get("Authorization"); got != c.want || c.block.hasLogin() != (c.want != "") {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
+func TestTheLimitOfADownload(t *testing.T) {
+	const limit = 3
+	for name, c := range map[string]struct {
+		body      string
+		announced int64
+		want      string
+	}{
+		"it has the limit":           {"abc", 3, ""},
+		"it announces one byte more": {"", 4, "is larger than"},
+		"it sends one byte more":     {"abcd", -1, "is larger than"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := readBody(&http.Response{ContentLength: c.announced, Body: io.NopCloser(strings.NewReader(c.body))}, limit)
+			wantOutcome(t, err, c.want)
+		})
+	}
+}
+
+func TestTheLastOfEqualBlocksWins(t *testing.T) {
+	known := Registries{{URL: "https://charts.example/", Username: "first"}, {URL: "https://charts.example", Username: "last"}}
+	if got := known.For("https://charts.example/a").Username; got != "last" {
+		t.Errorf("got %q", got)
+	}
 }

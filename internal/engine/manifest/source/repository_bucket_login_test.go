@@ -1,6 +1,7 @@
 package source
 
 import (
+	"context"
 	"crypto/rand"
 	"crypto/rsa"
 	"crypto/x509"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/test/servers/bucket"
@@ -197,4 +199,55 @@ func TestWhoMayNameABucket(t *testing.T) {
 			c.want(fetch(stranger, Registry{URL: scheme + "team"}))
 		}
 	})
+}
+
+func TestWhichLoginABucketGets(t *testing.T) {
+	const incomplete = "The configured login is incomplete"
+	for name, c := range map[string]struct {
+		scheme  string
+		block   Registry
+		isNamed bool
+		want    string
+	}{
+		"both keys":               {s3Scheme, Registry{Username: "a", Password: "b"}, true, "the access key"},
+		"the secret key is empty": {s3Scheme, Registry{Username: "a"}, true, incomplete},
+		"the access key is empty": {s3Scheme, Registry{Password: "b"}, true, incomplete},
+		"only a token for Amazon": {s3Scheme, Registry{Token: "c"}, true, incomplete},
+		"only a token for Google": {gsScheme, Registry{Token: "c"}, true, "the token"},
+		"one key for Google":      {gsScheme, Registry{Username: "a"}, true, incomplete},
+		"nothing is configured":   {gsScheme, Registry{}, true, "of this machine"},
+		"a third party names it":  {s3Scheme, Registry{}, false, "Only a downloaded file"},
+	} {
+		machineLogins.values.Clear()
+		t.Cleanup(machineLogins.values.Clear)
+		file := bucketFile{scheme: c.scheme, block: c.block}
+		file.cloud.login = func(context.Context) bucketLogin { return bucketLogin{name: "of this machine"} }
+		if got := file.chooseLogin(t.Context(), c.isNamed); !strings.HasPrefix(got.name+got.whyMissing, c.want) {
+			t.Errorf("%s: got %q", name, got.name+got.whyMissing)
+		}
+	}
+}
+
+func TestHowLongALoginOfTheMachineIsReused(t *testing.T) {
+	for name, c := range map[string]struct {
+		expires time.Time
+		logins  int
+	}{
+		"its end is unknown": {time.Time{}, 1},
+		"it lasts for a day": {time.Now().Add(24 * time.Hour), 1},
+		"it is about to end": {time.Now().Add(loginMargin), 2},
+	} {
+		machineLogins.values.Clear()
+		t.Cleanup(machineLogins.values.Clear)
+		logins := 0
+		file := bucketFile{scheme: s3Scheme}
+		file.cloud.login = func(context.Context) bucketLogin {
+			logins++
+			return bucketLogin{expires: c.expires}
+		}
+		file.machineLogin(t.Context())
+		if got := file.machineLogin(t.Context()); logins != c.logins || time.Until(got.expires) > loginReuse {
+			t.Errorf("%s: %d logins, and the last one is reused until %s", name, logins, got.expires)
+		}
+	}
 }

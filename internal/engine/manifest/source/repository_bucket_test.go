@@ -258,3 +258,42 @@ func TestSettingsOfAnotherS3Server(t *testing.T) {
 	c.set("AWS_ENDPOINT=", "AWS_PROFILE=misspelt")
 	c.want(c.page("s3://public/charts"), "settings of this machine cannot be read", "misspelt")
 }
+
+func TestWhichSettingsNameAServer(t *testing.T) {
+	for value, isServer := range map[string]bool{
+		"minio.example:9000":         true,
+		"http://minio.example/s3":    true,
+		"ftp://minio.example":        false,
+		"https:///s3":                false,
+		"https://minio.example:port": false,
+		"me@minio.example":           false,
+		"minio.example?key=a":        false,
+	} {
+		if _, err := endpointIn("AWS_ENDPOINT", value, "https"); (err == nil) != isServer {
+			t.Errorf("%s: got %v", value, err)
+		}
+	}
+}
+
+func TestWhatTheAnswerOfABucketMeans(t *testing.T) {
+	for name, c := range map[string]struct {
+		status               int
+		code, cachedTag      string
+		isSuccess, isRefusal bool
+	}{
+		"the file":                   {status: 200, isSuccess: true},
+		"the cached file is current": {status: 304, cachedTag: "a", isSuccess: true},
+		"no file is cached":          {status: 304},
+		"the cached file is gone":    {status: 404, cachedTag: "a"},
+		"access is denied":           {status: 403, isRefusal: true},
+		"the session has ended":      {status: 400, code: "ExpiredToken", isRefusal: true},
+		"the token is malformed":     {status: 400, code: "InvalidToken", isRefusal: true},
+		"the request is malformed":   {status: 400, code: "InvalidRequest"},
+	} {
+		request := &http.Request{Header: http.Header{"If-None-Match": {c.cachedTag}}}
+		answer := bucketAnswer{Response: &http.Response{StatusCode: c.status, Request: request}, code: c.code}
+		if answer.isSuccess() != c.isSuccess || answer.isRefusal() != c.isRefusal {
+			t.Errorf("%s: it is a success: %t, and a refusal: %t", name, answer.isSuccess(), answer.isRefusal())
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"archive/tar"
 	"bytes"
 	"context"
 	"crypto/ecdsa"
@@ -9,6 +10,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
+	"fmt"
 	"io"
 	"math/big"
 	"net"
@@ -319,5 +321,43 @@ func push(t *testing.T, repository, version string) {
 	reference := strings.TrimPrefix(repository, "oci://") + "/page:" + strings.ReplaceAll(version, "+", "_")
 	if _, err := client.Push(content, reference, helmregistry.PushOptStrictMode(false)); err != nil {
 		t.Fatal(err)
+	}
+}
+
+func TestWhichArchiveIsTheWantedChart(t *testing.T) {
+	const different = "contains a different chart"
+	for name, c := range map[string]struct{ metadata, pinned, want string }{
+		"it has the name and the version": {"{name: page, version: 1.0.0}", "1.0.0", ""},
+		"its version has a v":             {"{name: page, version: v1.0.0}", "1.0.0", ""},
+		"the tag has a v":                 {"{name: page, version: 1.0.0}", "v1.0.0", ""},
+		"the user only names a digest":    {"{name: page, version: 1.0.0}", "sha256:a", ""},
+		"it has another name":             {"{name: book, version: 1.0.0}", "1.0.0", different},
+		"another name under that digest":  {"{name: book, version: 1.0.0}", "sha256:a", different},
+		"it has another version":          {"{name: page, version: 1.0.1}", "1.0.0", different},
+		"it has no name":                  {"{version: 1.0.0}", "1.0.0", "is not a Helm chart"},
+		"its version is malformed":        {"{name: page, version: [1]}", "sha256:a", "is not a Helm chart"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			chart := RepositoryChart{Name: "page", pin: Pin{Revision: c.pinned, Digest: "sha256:a"}}
+			_, err := chart.artifact(t.Context(), tarred(t, tar.Header{Name: "page/Chart.yaml", Linkname: c.metadata}))
+			wantOutcome(t, err, c.want)
+		})
+	}
+}
+
+func TestAnIndexWithoutDigestsCannotReplaceThePlannedChart(t *testing.T) {
+	_, planned := packaged(t, page("1.0.0"))
+	for name, c := range map[string]struct {
+		archive []byte
+		want    string
+	}{
+		"the archive is that of the plan": {planned, ""},
+		"it is packaged again":            {changed(t), "does not match the index"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			index := served(t, fmt.Appendf(nil, "{apiVersion: v1, entries: {page: [{version: 1.0.0, urls: [%q]}]}}", served(t, c.archive)))
+			chart := RepositoryChart{Repository: index, Name: "page", Version: "1.0.0", pin: Pin{Revision: "1.0.0", Digest: digestOf(planned)}}
+			expectChart(t.Context(), t, chart, c.want)
+		})
 	}
 }

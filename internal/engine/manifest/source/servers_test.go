@@ -39,6 +39,7 @@ func TestRetries(t *testing.T) {
 		"a pause of an hour":      {429, "3600", 1},
 		"a missing file":          {404, "0", 1},
 		"a wrong password":        {401, "0", 1},
+		"a method that it lacks":  {501, "0", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var requests atomic.Int32
@@ -101,6 +102,9 @@ func TestWhichTagsAreVersions(t *testing.T) {
 		{"v1.1 v1.2 v2.0", "^1", "v1.2"},
 		{"v1 v2", "*", "v2"},
 		{"41 42", "41", "41"},
+		{"1.1.0 v1.1.0", "1.x", "1.1.0"},
+		{"1.1 v1.1", "1.x", "1.1"},
+		{"1.2 1.1.0", "1.x", "1.2"},
 	} {
 		if got, err := newestRelease(strings.Fields(test.tags), test.constraint); got != test.want {
 			t.Errorf("%+v: got %q, %v", test, got, err)

@@ -109,6 +109,9 @@ func TestFileNames(t *testing.T) {
 			Files{"a": "", "A/b": ""}, []string{`files["a"]: the name is also the folder of "A/b"`},
 		},
 		"control characters": {Files{"a\nb": ""}, []string{"contains control characters"}},
+		"the character DEL":  {Files{"a\x7fb": ""}, []string{"contains control characters"}},
+		"the root as a file": {Files{".": ""}, []string{"is not a plain path"}},
+		"a drive alone":      {Files{"c:": "", "a b": "", "x": ""}, []string{`files["c:"]: the name is an absolute path`}},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -201,6 +204,7 @@ func TestDirectoryRefusals(t *testing.T) {
 		"a link to nothing":     {links, []string{"gone: the target of the symbolic link does not exist"}},
 		"a link to its own dir": {links, []string{"dir/loop: the symbolic link points to a folder that contains it"}},
 		"a link to itself":      {links, []string{"self: too many levels of symbolic links"}},
+		"a ZIP archive":         {filepath.Join(write(t, map[string]string{"a.zip": "PK\x03\x04"}), "a.zip"), []string{"is an archive"}},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -258,4 +262,31 @@ func wholeDigest(artifact *Artifact) string { return (&Selection{from: artifact}
 func TestBlueprintRefusesTextThatTerraformChanges(t *testing.T) {
 	_, err := Directory{write(t, map[string]string{"a.yaml": "cafe\u0301"})}.Texts(t.Context())
 	wantError(t, err, "a.yaml: Terraform would change", "Unicode NFC")
+}
+
+// wantOutcome checks that an error has a text. For the empty text, there must be no error.
+func wantOutcome(t *testing.T, err error, want string) {
+	t.Helper()
+	if want != "" {
+		wantError(t, err, want)
+	} else if err != nil {
+		t.Error(err)
+	}
+}
+
+func TestWhichFilesAreSavedPlans(t *testing.T) {
+	header := strings.Repeat("\x00", 26)
+	for name, c := range map[string]struct {
+		content string
+		want    bool
+	}{
+		"a saved plan":             {"PK\x03\x04" + header + "tfplan", true},
+		"another ZIP file":         {"PK\x03\x04" + header + "chart", false},
+		"a text that has the word": {"# 12" + header + "tfplan", false},
+		"a short file":             {"PK\x03\x04", false},
+	} {
+		if got := isSavedPlan([]byte(c.content)); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
 }

@@ -347,3 +347,14 @@ func TestARenderingForAComparisonIsNotSearched(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+func TestAChartWithASensitiveValueStillGetsItsLookups(t *testing.T) {
+	template := configMap("x") + `data: {a: {{ .Values.password | sha1sum }}, b: {{ (lookup "v1" "ConfigMap" "app" "db").data.b }} }`
+	in := secretly(t, map[string]string{"templates/x.yaml": template}, nil, map[string]any{"password": "hidden-name"})
+	in.Lookup = func(lookup.Query) (map[string]any, error) {
+		return map[string]any{"data": map[string]any{"b": "plain"}}, nil
+	}
+	if diff := cmp.Diff(map[string][]string{"ConfigMap/x": {"/data/a"}}, found(mustRender(t, in))); diff != "" {
+		t.Error(diff)
+	}
+}

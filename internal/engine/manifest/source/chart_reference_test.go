@@ -46,6 +46,7 @@ func TestChartReferences(t *testing.T) {
 		"a hidden folder":                        {web, ".app", "", HelmChart{Path: ".app"}},
 		"a relative path ignores the repository": {web, "charts/app", "", HelmChart{Path: "charts/app"}},
 		"an absolute path need not exist":        {"", filepath.Join(folder, "none"), "", HelmChart{Path: filepath.Join(folder, "none")}},
+		"spaces around a repository":             {" " + web + "\n", "app", "1.0.0", inWeb},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := ChartReference{Repository: test.repository, Name: test.name, Version: test.version}.Source()

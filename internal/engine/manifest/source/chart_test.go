@@ -259,3 +259,10 @@ func TestTheLastEntryOfANameWins(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichArchivesHelmHasPackaged(t *testing.T) {
+	_, byHelm := packaged(t, page("1.0.0"))
+	if byTar := tarred(t, tar.Header{Name: "page/Chart.yaml"}); !isHelmPackage(byHelm) || isHelmPackage(byTar) {
+		t.Errorf("got %t for Helm, and %t for tar", isHelmPackage(byHelm), isHelmPackage(byTar))
+	}
+}

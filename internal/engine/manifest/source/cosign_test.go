@@ -185,12 +185,14 @@ func TestCosignOfAChart(t *testing.T) {
 
 func TestKeysThatCannotBeRead(t *testing.T) {
 	good := publicKey(t, signers(t)["ECDSA"])
+	_, keyring := pgpSigner(t)
 	for name, test := range map[string]struct {
 		verify Verify
 		want   string
 	}{
-		"a good one": {Verify{CosignKey: good}, ""},
-		"no PEM":     {Verify{CosignKey: "secret"}, "the value contains no PEM-encoded public key"},
+		"a good one":     {Verify{CosignKey: good}, ""},
+		"a good keyring": {Verify{Keyring: keyring}, ""},
+		"no PEM":         {Verify{CosignKey: "secret"}, "the value contains no PEM-encoded public key"},
 		"a private key": {Verify{CosignKey: "-----BEGIN ENCRYPTED SIGSTORE PRIVATE KEY-----\nc2VjcmV0\n-----END ENCRYPTED SIGSTORE " +
 			"PRIVATE KEY-----\n"}, "the value contains a private key"},
 		"a certificate": {Verify{CosignKey: "-----BEGIN CERTIFICATE-----\nc2VjcmV0\n-----END CERTIFICATE-----\n"},

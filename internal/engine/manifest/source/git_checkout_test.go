@@ -6,8 +6,16 @@ import (
 	"encoding/binary"
 	"fmt"
 	"net/http"
+	"path"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/filemode"
+	gitobject "github.com/go-git/go-git/v5/plumbing/object"
+	"github.com/go-git/go-git/v5/plumbing/protocol/packp"
+	"github.com/go-git/go-git/v5/plumbing/protocol/packp/capability"
 
 	"github.com/kubewave/terraform-provider-component/test/servers/gitserver"
 )
@@ -84,5 +92,59 @@ func TestGitBombs(t *testing.T) {
 			err := loadAll(t, Git{URL: url, Commit: test.commit})
 			wantError(t, err, test.want)
 		})
+	}
+}
+
+func TestWhichEntriesOfATreeAreRefused(t *testing.T) {
+	for name, c := range map[string]struct {
+		folder, entry string
+		isRefused     bool
+	}{
+		"a file":                      {"app", "a.yaml", false},
+		"one that leaves its folder":  {"app/sub", "../a.yaml", true},
+		"one that leaves the source":  {".", "..", true},
+		"one that is the root itself": {".", ".", true},
+	} {
+		w := worktree{unpacker: newUnpacker("the repository")}
+		tree := &gitobject.Tree{Entries: []gitobject.TreeEntry{{Name: c.entry, Mode: filemode.Regular}}}
+		if err := w.addFolder(t.Context(), c.folder, tree); err != nil || len(w.files) != 1 {
+			t.Fatalf("%s: got %d files, %v", name, len(w.files), err)
+		}
+		for at, file := range w.files {
+			if file.IsRefused() != c.isRefused || path.Dir(at) != c.folder {
+				t.Errorf("%s: %s is refused: %t", name, at, file.IsRefused())
+			}
+		}
+	}
+}
+
+func TestWhichObjectsAServerIsAskedFor(t *testing.T) {
+	hash := func(digit string) plumbing.Hash { return plumbing.NewHash(strings.Repeat(digit, 40)) }
+	for name, c := range map[string]struct {
+		commit, wants string
+		sendsByHash   bool
+	}{
+		"a branch points to the commit":   {"1", "1", false},
+		"an annotated tag points to it":   {"3", "2", true},
+		"the server sends any commit":     {"5", "5", true},
+		"it only sends branches and tags": {"5", "1 2", false},
+	} {
+		refs := packp.NewAdvRefs()
+		refs.References = map[string]plumbing.Hash{"refs/heads/main": hash("1"), "refs/tags/v1": hash("2"), "refs/pull/1/head": hash("4")}
+		refs.Peeled = map[string]plumbing.Hash{"refs/tags/v1": hash("3")}
+		if c.sendsByHash {
+			wantOutcome(t, refs.Capabilities.Set(capability.AllowReachableSHA1InWant), "")
+		}
+
+		// This server cannot leave out the history.
+		request := requestFor(refs, hash(c.commit))
+		var wants []string
+		for _, wanted := range request.Wants {
+			wants = append(wants, wanted.String()[:1])
+		}
+		slices.Sort(wants)
+		if got := strings.Join(wants, " "); got != c.wants || !request.Depth.IsZero() {
+			t.Errorf("%s: got %q with the depth %v", name, got, request.Depth)
+		}
 	}
 }

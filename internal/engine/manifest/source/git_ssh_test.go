@@ -62,3 +62,18 @@ func TestWhichRegistryOfSSHIsMeant(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichAddressesAreForSSH(t *testing.T) {
+	for address, want := range map[string]bool{
+		"ssh://git.example/shop.git":           true,
+		"git@git.example:shop.git":             true,
+		"ssh:///shop.git":                      false,
+		"https://git.example/shop.git":         false,
+		"https://me@git.example:port/shop.git": false,
+		"git.example/%shop":                    false,
+	} {
+		if _, got := sshURL(address); got != want {
+			t.Errorf("%s: got %t", address, got)
+		}
+	}
+}

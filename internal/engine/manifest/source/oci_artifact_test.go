@@ -2,9 +2,11 @@ package source
 
 import (
 	"archive/tar"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -175,5 +177,49 @@ func TestAMissingTagWithoutPermissionToListTags(t *testing.T) {
 	_, err := OCI{URL: address, Tag: "mistyped", Access: Downloader{Registries: known}}.Load(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "has no such repository or version") {
 		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestWhichLayersAreTooLarge(t *testing.T) {
+	file := func(title string, size int64) ocispec.Descriptor {
+		return ocispec.Descriptor{MediaType: "text/yaml", Size: size, Annotations: map[string]string{ocispec.AnnotationTitle: title}}
+	}
+	fetch := func(ocispec.Descriptor) ([]byte, error) { return nil, nil }
+	for size, want := range map[int64]string{1: "", 2: "more than 256 MiB"} {
+		_, err := joinLayers(t.Context(), []ocispec.Descriptor{file("a", maxArchive-1), file("b", size)}, "text/yaml", fetch)
+		wantOutcome(t, err, want)
+	}
+
+	_, err := fetchLayer(t.Context(), newPublisher(t).repository, file("a", maxArchive+1))
+	wantError(t, err, "larger than 256 MiB")
+}
+
+// A signature and a pin name the digest of a manifest, so the registry must not answer with another one.
+func TestAManifestThatIsNotThatOfItsDigest(t *testing.T) {
+	var isEdited atomic.Bool
+	_, address, known := openRegistry(t, func(next http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if !isEdited.Load() || !strings.Contains(r.URL.Path, "/manifests/") {
+				next.ServeHTTP(w, r)
+				return
+			}
+			given := httptest.NewRecorder()
+			next.ServeHTTP(given, r)
+			maps.Copy(w.Header(), given.Header())
+			_, _ = w.Write([]byte(strings.ReplaceAll(given.Body.String(), "a.yaml", "b.yaml")))
+		})
+	})
+	digest := tagged(t, address+"/app", known, "a")
+	isEdited.Store(true)
+
+	access := Downloader{Registries: known}
+	for name, from := range map[string]Source{
+		"an artifact": OCI{URL: address + "/app", Digest: digest, Access: access},
+		"a chart":     RepositoryChart{Repository: address, Name: "app", Access: access, pin: Pin{Revision: digest, Digest: digest}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := from.Load(t.Context())
+			wantError(t, err, "reading the manifest: mismatched digest")
+		})
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -125,5 +126,36 @@ func TestTheLastOfEqualBlocksWins(t *testing.T) {
 	known := Registries{{URL: "https://charts.example/", Username: "first"}, {URL: "https://charts.example", Username: "last"}}
 	if got := known.For("https://charts.example/a").Username; got != "last" {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestWhyARequestHasNoLogin(t *testing.T) {
+	for want, block := range map[string]Registry{
+		"No registry block matches":   {},
+		"has no credentials":          {URL: "a"},
+		"did not accept the headers":  {URL: "a", Headers: map[string]string{"X-Token": "a"}},
+		"did not get the credentials": {URL: "a", Password: "a"},
+	} {
+		refusal := &http.Response{StatusCode: http.StatusForbidden, Request: httptest.NewRequest(http.MethodGet, "/", nil)}
+		wantError(t, block.explainFailure(refusal, loginAdvice), want)
+	}
+}
+
+func TestRedirectsHaveALimit(t *testing.T) {
+	request := httptest.NewRequest(http.MethodGet, "/", nil)
+	for count, isRefused := range map[int]bool{maxRedirects - 1: false, maxRedirects: true} {
+		if err := withoutCredentials(request, slices.Repeat([]*http.Request{request}, count)); (err != nil) != isRefused {
+			t.Errorf("after %d redirects, got %v", count, err)
+		}
+	}
+}
+
+func TestCertificatesThatCannotBeRead(t *testing.T) {
+	for want, block := range map[string]Registry{
+		"ca_certificate in the registry block": {CACertificate: "ca.pem"},
+		"client_certificate and client_key":    {ClientCertificate: "client.pem"},
+	} {
+		_, err := block.clientFor("")
+		wantError(t, err, want)
 	}
 }

@@ -361,3 +361,24 @@ func TestAnIndexWithoutDigestsCannotReplaceThePlannedChart(t *testing.T) {
 		})
 	}
 }
+
+func TestAnInstalledVersionThatLooksLikeARangeStays(t *testing.T) {
+	_, address, known := openRegistry(t, nil)
+	tagged(t, address+"/page", known, "old", "1.2")
+	tagged(t, address+"/page", known, "new", "1.2.1")
+	for want, chart := range map[string]RepositoryChart{"1.2": {Installed: "1.2"}, "1.2.1": {Installed: "1.2", Version: "1.2"}} {
+		chart.Repository, chart.Name, chart.Access = address, "page", Downloader{Registries: known}
+		if got := resolved(t, chart).Revision; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestWhatAnIndexMayLack(t *testing.T) {
+	for want, index := range map[string]string{
+		"is not the index of a Helm repository": "{entries: {page: [{version: 1.0.0, urls: [page.tgz]}]}}",
+		"contains no URL for the chart":         "{apiVersion: v1, entries: {page: [{version: 1.0.0}]}}",
+	} {
+		expectChart(t.Context(), t, RepositoryChart{Repository: served(t, []byte(index)), Name: "page", Version: "1.0.0"}, want)
+	}
+}

@@ -1,8 +1,11 @@
 package source
 
 import (
+	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
@@ -48,6 +51,38 @@ func TestAnAttachedFileOnlyCountsIfItIsUsed(t *testing.T) {
 		selection, err := Select(t.Context(), artifact, component.SourceNeeds{Files: []string{used}}, nil)
 		if err != nil || (selection.WholeDigest() == artifact.Digest) != counts {
 			t.Errorf("with %s, want it to count: %t (%v)", used, counts, err)
+		}
+	}
+}
+
+func TestABaseCountsWithItsFilesAndFolders(t *testing.T) {
+	selectionOf := func(folders ...string) *Selection {
+		from := &Artifact{FS: newTree(map[string][]byte{"a.yaml": nil})}
+		selection, err := Select(t.Context(), from, component.SourceNeeds{Files: []string{"a.yaml"}, Folders: folders}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return selection
+	}
+	selection := selectionOf()
+	wantOutcome(t, selection.Add("base", selectionOf("sub")), "")
+	if diff := cmp.Diff([]string{"a.yaml", "base/a.yaml", "base/sub/.empty"}, filesIn(t, selection.FS)); diff != "" || selection.Digest == selectionOf().Digest {
+		t.Errorf("the digest is %s\n%s", selection.Digest, diff)
+	}
+
+	large := &Selection{own: map[string][]byte{"a": make([]byte, maxBytes), "b": {0}}}
+	wantOutcome(t, selectionOf().Add("base", large), "more than 64 MiB")
+	many := &Selection{own: map[string][]byte{}}
+	for i := range maxFiles {
+		many.own[fmt.Sprint(i)] = nil
+	}
+	wantOutcome(t, selectionOf().Add("base", many), "more than 20000 files")
+}
+
+func TestWhichPathsAreTaken(t *testing.T) {
+	for name, want := range map[string]bool{"a/b": true, "a": true, ".": true, "a/b/c": false, "a/": false, "ab": false} {
+		if got := hasFolder(map[string][]byte{"a/b": nil, "abc": nil}, name); got != want {
+			t.Errorf("%s: got %t", name, got)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package source
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -287,6 +288,48 @@ func TestWhichFilesAreSavedPlans(t *testing.T) {
 	} {
 		if got := isSavedPlan([]byte(c.content)); got != c.want {
 			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestADigestTellsWhereANameEnds(t *testing.T) {
+	zeros := strings.Repeat("\x00", 8)
+	if digestOfFiles(map[string][]byte{"a": []byte("x" + zeros + "b" + zeros)}) == digestOfFiles(map[string][]byte{"a": []byte("x"), "b": nil}) {
+		t.Error("one file has the digest of two")
+	}
+}
+
+func TestTheLimitsOfTheUsedFiles(t *testing.T) {
+	many := func(count int) Files {
+		files := Files{}
+		for i := range count {
+			files[fmt.Sprint(i)] = ""
+		}
+		return files
+	}
+	for name, c := range map[string]struct {
+		files Files
+		want  string
+	}{
+		"the most files":    {many(maxFiles), ""},
+		"one file more":     {many(maxFiles + 1), "more than 20000 files"},
+		"one byte too many": {Files{"a": strings.Repeat("a", maxBytes), "b": "b"}, "more than 64 MiB"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			artifact, err := c.files.Load(t.Context())
+			wantOutcome(t, err, c.want)
+			if err == nil {
+				read(t, artifact)
+			}
+		})
+	}
+}
+
+func TestTheLimitOfOneFile(t *testing.T) {
+	for size, isRefused := range map[int64]bool{maxBytes: false, maxBytes + 1: true} {
+		_, err := readManifestFile(filepath.Join(write(t, map[string]string{"a.yaml": ""}), "a.yaml"), size)
+		if inTree := treeOf(nil).CheckSize("a", size); (err != nil) != isRefused || (inTree != nil) != isRefused {
+			t.Errorf("%d bytes: got %v and %v", size, err, inTree)
 		}
 	}
 }

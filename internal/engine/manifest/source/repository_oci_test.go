@@ -2,6 +2,7 @@ package source
 
 import (
 	"encoding/json"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -144,4 +145,25 @@ func TestTheProvenanceBelowAnIndexIsThatOfTheChart(t *testing.T) {
 	expectChart(t.Context(), t, p.chart, "the registry has no provenance file for it")
 	p.index(p.image(), p.manifest(chart, provenance))
 	expectChart(t.Context(), t, p.chart, "")
+}
+
+// A JSON decoder fills the fields that it can read, even if another one has the wrong type.
+func TestAManifestThatIsOnlyPartlyReadable(t *testing.T) {
+	_, err := parseManifest([]byte(`{"schemaVersion": "two", "layers": [{"mediaType": "text/yaml"}]}`))
+	wantError(t, err, "the manifest cannot be read")
+
+	_, address, known := openRegistry(t, func(http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			index := `{"schemaVersion": "two", "manifests": [{"digest": "` + digestOf(nil) + `"}]}`
+			w.Header().Set("Content-Type", ocispec.MediaTypeImageIndex)
+			w.Header().Set("Docker-Content-Digest", digestOf([]byte(index)))
+			_, _ = w.Write([]byte(index))
+		})
+	})
+	repository, err := known.ociRepository(address + "/page")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = chartManifestOf(t.Context(), repository, "1.0.0")
+	wantError(t, err, "the manifest cannot be read")
 }

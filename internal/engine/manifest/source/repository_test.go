@@ -20,6 +20,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"helm.sh/helm/v3/pkg/chart/loader"
@@ -381,4 +382,11 @@ func TestWhatAnIndexMayLack(t *testing.T) {
 	} {
 		expectChart(t.Context(), t, RepositoryChart{Repository: served(t, []byte(index)), Name: "page", Version: "1.0.0"}, want)
 	}
+}
+
+func TestAMissingArchiveWithoutADigestGetsNoPin(t *testing.T) {
+	files := fstest.MapFS{"index.yaml": {Data: []byte("{apiVersion: v1, entries: {page: [{version: 1.0.0, urls: [page-1.0.0.tgz]}]}}")}}
+	server := serving(t, httptest.NewServer, http.FileServerFS(files))
+	_, _, err := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0"}.resolveInIndex(t.Context())
+	wantError(t, err, "page-1.0.0.tgz")
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -415,5 +416,23 @@ func TestWhichChangesOfAManifestChangeItsDigests(t *testing.T) {
 func TestOnlyANamespaceProvidesANamespace(t *testing.T) {
 	if diff := cmp.Diff([]string{"app"}, ExternalNamespaces([]*component.Want{wantWith("ConfigMap/app/app")})); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestWhichCustomResourcesHaveASecondSpelling(t *testing.T) {
+	gvk := schema.GroupVersionKind{Group: "example.org", Version: "v1", Kind: "Gadget"}
+	for name, c := range map[string]struct {
+		declared map[schema.GroupVersionKind]object.Type
+		want     int
+	}{
+		"the CRD of another component": {nil, 1},
+		"our CRD has namespaces":       {map[schema.GroupVersionKind]object.Type{gvk: {Namespaced: true}}, 1},
+		"our CRD is cluster-wide":      {map[schema.GroupVersionKind]object.Type{gvk: {}}, 0},
+	} {
+		manifest := object.Manifest{Object: testinput.Object("Gadget.example.org/app/a", "apiVersion: example.org/v1")}
+		want, _ := newWant(offline().Inputs.Access, chartWith(""), manifest, managedTypes{declared: c.declared})
+		if len(want.Aliases) != c.want {
+			t.Errorf("%s: got %q", name, want.Aliases)
+		}
 	}
 }

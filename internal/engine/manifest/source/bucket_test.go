@@ -3,6 +3,8 @@ package source
 import (
 	"context"
 	"encoding/pem"
+	"errors"
+	"io"
 	"io/fs"
 	"maps"
 	"net/http"
@@ -191,5 +193,35 @@ func TestAFileThatChangesAfterTheList(t *testing.T) {
 			_, err = from.downloadFile(t.Context(), client, listed[0])
 			wantOutcome(t, err, c.want)
 		})
+	}
+}
+
+func TestWhichResponsesOfABucketHaveALimit(t *testing.T) {
+	server := serving(t, httptest.NewServer, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/missing" {
+			w.WriteHeader(http.StatusNotFound)
+		}
+		_, _ = w.Write(make([]byte, maxPage+1))
+	}))
+	for name, c := range map[string]struct {
+		path string
+		want error
+	}{
+		"a large file":     {"/file", nil},
+		"a list":           {"/?list-type=2", errResponseTooLarge},
+		"a page of errors": {"/missing", errResponseTooLarge},
+	} {
+		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, server.URL+c.path, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		response, err := boundedAnswers{server.Client().Transport}.RoundTrip(request)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := io.Copy(io.Discard, response.Body); !errors.Is(err, c.want) {
+			t.Errorf("%s: got %v", name, err)
+		}
+		_ = response.Body.Close()
 	}
 }

@@ -297,3 +297,9 @@ func TestWhatTheAnswerOfABucketMeans(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEmulatorThatIsNoServer(t *testing.T) {
+	t.Setenv("STORAGE_EMULATOR_HOST", "ftp://localhost")
+	_, err := googleCloud()
+	wantError(t, err, "STORAGE_EMULATOR_HOST is not the address of a server")
+}

@@ -86,10 +86,10 @@ func TestWhichAdditionsAreAppendedEntries(t *testing.T) {
 	} {
 		// The keys of a map are visited in random order.
 		for range 10 {
-		rest, found := WithoutAppended(fromYAML(t, c.applied), fromYAML(t, c.added))
-		if diff := cmp.Diff(fromYAML(t, c.rest), rest); diff != "" || found != c.found {
-			t.Fatalf("%s: found is %t\n%s", name, found, diff)
-		}
+			rest, found := WithoutAppended(fromYAML(t, c.applied), fromYAML(t, c.added))
+			if diff := cmp.Diff(fromYAML(t, c.rest), rest); diff != "" || found != c.found {
+				t.Fatalf("%s: found is %t\n%s", name, found, diff)
+			}
 		}
 	}
 }

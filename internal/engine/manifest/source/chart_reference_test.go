@@ -115,3 +115,10 @@ func TestVersionOfAChartReference(t *testing.T) {
 	_, err = HTTP{URL: web + "/page-1.0.0.tgz", Chart: true, Access: signed}.Load(t.Context())
 	wantError(t, err, "require_signature")
 }
+
+func TestAReferenceToARegistryNeedsTheNameOfAChart(t *testing.T) {
+	for _, name := range []string{"oci://r.example", "oci://r.example/charts/", "oci://r.example/charts/:1.0.0"} {
+		_, err := ChartReference{Name: name}.locate()
+		wantError(t, err, "does not name a chart")
+	}
+}

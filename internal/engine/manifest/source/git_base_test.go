@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/go-git/go-git/v5/plumbing/protocol/packp"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
@@ -48,4 +50,9 @@ func TestWhichCommitARemoteBaseGets(t *testing.T) {
 	}
 	_, err := Downloader{}.FetchBase(t.Context(), component.GitBase{Repository: url, Ref: "mian"})
 	wantError(t, err, `no branch or tag "mian"; it has: main, v1.0.0.`)
+}
+
+func TestARemoteBaseWithoutADefaultBranch(t *testing.T) {
+	_, err := commitOf(packp.NewAdvRefs(), "HEAD")
+	wantError(t, err, "the repository has no default branch")
 }

@@ -45,3 +45,12 @@ func TestPathsInTheHomeDirectory(t *testing.T) {
 	}
 	wantError(t, loadAll(t, ChartReference{Name: "~/typo"}.Source()), `chart "~/typo" does not exist`)
 }
+
+func TestTheHomeDirectoryItself(t *testing.T) {
+	home := t.TempDir()
+	t.Setenv("HOME", home)
+	t.Setenv("USERPROFILE", home)
+	if got := LocalPath("~"); got != home {
+		t.Errorf("got %q", got)
+	}
+}

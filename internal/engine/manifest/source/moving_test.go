@@ -299,3 +299,21 @@ func TestWhatIsTooLargeForTheCache(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichDownloadsAreCached(t *testing.T) {
+	access := Downloader{Cache: NewCache(t.TempDir())}
+	for _, step := range []struct {
+		name, fetched string
+		err           error
+		want          string
+	}{
+		{"a download that breaks off", "half", io.ErrUnexpectedEOF, "half"},
+		{"the next attempt", "whole", nil, "whole"},
+		{"a later run", "other", nil, "whole"},
+	} {
+		got, err := access.cached("key", func() ([]byte, error) { return []byte(step.fetched), step.err })
+		if string(got) != step.want || !errors.Is(err, step.err) {
+			t.Errorf("%s: got %q, %v", step.name, got, err)
+		}
+	}
+}

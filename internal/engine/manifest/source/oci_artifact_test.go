@@ -2,6 +2,7 @@ package source
 
 import (
 	"archive/tar"
+	"encoding/pem"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -220,6 +221,27 @@ func TestAManifestThatIsNotThatOfItsDigest(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			_, err := from.Load(t.Context())
 			wantError(t, err, "reading the manifest: mismatched digest")
+		})
+	}
+}
+
+func TestARegistryGetsTheHeadersOfItsBlock(t *testing.T) {
+	for name, start := range map[string]func(http.Handler) *httptest.Server{"HTTP": httptest.NewServer, "HTTPS": httptest.NewTLSServer} {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv("DOCKER_CONFIG", t.TempDir())
+			var got atomic.Value
+			server := serving(t, start, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				got.Store(r.Header.Get("X-Token"))
+				w.WriteHeader(http.StatusBadRequest)
+			}))
+			block := Registry{URL: ociScheme + server.Listener.Addr().String(), PlainHTTP: server.TLS == nil, Headers: map[string]string{"X-Token": "a"}}
+			if server.TLS != nil {
+				block.CACertificate = string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
+			}
+			_, err := OCI{URL: block.URL + "/app", Tag: "latest", Access: Downloader{Registries: Registries{block}}}.Load(t.Context())
+			if got.Load() != "a" {
+				t.Errorf("it got %v: %v", got.Load(), err)
+			}
 		})
 	}
 }

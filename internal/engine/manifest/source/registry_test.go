@@ -1,12 +1,18 @@
 package source
 
 import (
+	"errors"
 	"io"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"oras.land/oras-go/v2/registry/remote/errcode"
 )
 
 // The name of the host alone is not enough: another port is another server.
@@ -157,5 +163,57 @@ func TestCertificatesThatCannotBeRead(t *testing.T) {
 	} {
 		_, err := block.clientFor("")
 		wantError(t, err, want)
+	}
+}
+
+func TestWhichSettingsOfABlockAreSecret(t *testing.T) {
+	known := Registries{
+		{URL: "https://a", Username: "me", Password: "password", CACertificate: "ca", ClientCertificate: "certificate", ClientKey: "key"},
+		{Token: "token", SSHPrivateKey: "ssh", SSHPassphrase: "phrase", Headers: map[string]string{"X-Token": "header"}},
+	}
+	if diff := cmp.Diff([]string{"password", "key", "token", "ssh", "phrase", "header"}, known.Secrets()); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestNoErrorOfARequestKeepsItsURL(t *testing.T) {
+	signed := &url.URL{Scheme: "https", Host: "a.example", RawQuery: "signature=secret"}
+	ofRegistry := func(details ...errcode.Error) error {
+		return &errcode.ErrorResponse{Method: http.MethodGet, URL: signed, StatusCode: http.StatusForbidden, Errors: details}
+	}
+	for want, err := range map[string]error{
+		"the server closed the connection without an answer": &url.Error{Op: "Get", URL: signed.String(), Err: io.EOF},
+		"unexpected EOF":                                       &url.Error{Op: "Get", URL: signed.String(), Err: io.ErrUnexpectedEOF},
+		"the server returned 403 Forbidden":                    ofRegistry(),
+		"the server returned 403 Forbidden: denied: no access": ofRegistry(errcode.Error{Code: "DENIED", Message: "no access"}),
+		"EOF": io.EOF,
+	} {
+		if got := withoutURL(err).Error(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestARedirectOnTheSameServerKeepsTheCredentials(t *testing.T) {
+	first := httptest.NewRequest(http.MethodGet, "https://a.example/old", nil)
+	next := httptest.NewRequest(http.MethodGet, "https://a.example/new", nil)
+	next.Header.Set("Authorization", "Bearer a")
+	if err := withoutCredentials(next, []*http.Request{first}); err != nil || next.Header.Get("Authorization") == "" {
+		t.Errorf("got %v, %v", next.Header, err)
+	}
+}
+
+func TestATokenExcludesAUsername(t *testing.T) {
+	for username, want := range map[string]string{"": "", "me": "both username and token"} {
+		_, err := Registry{Username: username, Token: "a"}.client()
+		wantOutcome(t, err, want)
+	}
+}
+
+func TestWhichStatusMeansThatAFileIsMissing(t *testing.T) {
+	for status, want := range map[statusError]bool{http.StatusNotFound: true, http.StatusGone: true, http.StatusForbidden: false} {
+		if errors.Is(status, fs.ErrNotExist) != want || errors.Is(status, fs.ErrPermission) {
+			t.Errorf("%d is misread", int(status))
+		}
 	}
 }

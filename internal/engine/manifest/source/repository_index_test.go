@@ -9,6 +9,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // indexServer serves an index with an ETag, and counts the requests.
@@ -102,5 +104,28 @@ func TestAnIndexIsOnlySharedWithTheSameCredentials(t *testing.T) {
 	_, err := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: with("another")}.Resolve(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "401") {
 		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestWhichEntryOfAnIndexIsChosen(t *testing.T) {
+	var parsed index
+	const text = "{entries: {page: [{version: 1.0.0}, {version: nightly}, {urls: [a.tgz]}, null], lone: [{version: nightly}]}}"
+	if err := object.UnmarshalYAML([]byte(text), &parsed); err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct{ chart, version, want, refusal string }{
+		"no version is given":            {"page", "", "1.0.0", ""},
+		"a version that is no range":     {"page", "nightly", "nightly", ""},
+		"that version is the only one":   {"lone", "nightly", "nightly", ""},
+		"the repository lacks it":        {"page", "2.0.0", "", "does not have this version; it has: 1.0.0, nightly"},
+		"the chart's name is misspelled": {"pgae", "", "", "no such chart; it has: lone, page"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got, err := parsed.choose(c.chart, c.version)
+			wantOutcome(t, err, c.refusal)
+			if err == nil && got.Version != c.want {
+				t.Errorf("got %q", got.Version)
+			}
+		})
 	}
 }

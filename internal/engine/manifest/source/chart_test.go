@@ -25,7 +25,9 @@ func archive(t testing.TB, entries ...tar.Header) string {
 		if header.Typeflag == 0 {
 			header.Typeflag, content, header.Linkname = tar.TypeReg, header.Linkname, ""
 		}
-		header.Size, header.Mode = int64(len(content)), 0o644
+		if header.Typeflag != tar.TypeXGlobalHeader {
+			header.Size, header.Mode = int64(len(content)), 0o644
+		}
 		if err := packed.WriteHeader(&header); err != nil {
 			t.Fatal(err)
 		}

@@ -1,6 +1,8 @@
 package source
 
 import (
+	"archive/tar"
+	"bytes"
 	"io/fs"
 	"testing"
 
@@ -21,6 +23,21 @@ func TestLinksOfAnArchive(t *testing.T) {
 		want[folder+"/a.yaml"], want[folder+"/c.yaml"], want[folder+"/more/b.yaml"] = "a", "b", "b"
 	}
 	if diff := cmp.Diff(want, read(t, artifact)); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestEntriesOfAnArchiveThatLeaveNoFile(t *testing.T) {
+	content := tarred(t,
+		tar.Header{Typeflag: tar.TypeXGlobalHeader, Name: "pax_global_header", PAXRecords: map[string]string{"comment": "a commit"}},
+		tar.Header{Name: "a.yaml", Linkname: "replaced by the link"},
+		tar.Header{Name: "b.yaml", Linkname: "b"},
+		tar.Header{Typeflag: tar.TypeSymlink, Name: "a.yaml", Linkname: "b.yaml"})
+	files, err := unpack(t.Context(), bytes.NewReader(content))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(map[string]string{"a.yaml": "b", "b.yaml": "b"}, read(t, &Artifact{FS: treeOf(files)})); diff != "" {
 		t.Error(diff)
 	}
 }

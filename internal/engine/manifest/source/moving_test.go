@@ -317,3 +317,16 @@ func TestWhichDownloadsAreCached(t *testing.T) {
 		}
 	}
 }
+
+func TestATagIsOnlyCachedWithItsWholeContent(t *testing.T) {
+	address := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("ETag", `"1"`)
+		http.ServeContent(w, r, "", time.Time{}, strings.NewReader("whole"))
+	}))
+	access := Downloader{Cache: NewCache(t.TempDir())}
+	_, err := access.fetchCurrent(t.Context(), address, address, 1)
+	wantError(t, err, "is larger than")
+	if got, err := access.fetchCurrent(t.Context(), address, address, maxPage); string(got) != "whole" || err != nil {
+		t.Errorf("got %q, %v", got, err)
+	}
+}

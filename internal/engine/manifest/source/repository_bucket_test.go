@@ -303,3 +303,29 @@ func TestAnEmulatorThatIsNoServer(t *testing.T) {
 	_, err := googleCloud()
 	wantError(t, err, "STORAGE_EMULATOR_HOST is not the address of a server")
 }
+
+func TestWhichBlockAFileInABucketGets(t *testing.T) {
+	marked := func(url string) Registry {
+		return Registry{URL: url, Headers: map[string]string{"X-Block": url}}
+	}
+	for name, c := range map[string]struct {
+		blocks Registries
+		want   string
+	}{
+		"that of the repository wins": {Registries{marked("s3://public/charts"), marked("s3://public/files")}, "s3://public/charts"},
+		"the repository has none":     {Registries{marked("s3://public/files")}, "s3://public/files"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cloud := newClouds(t)
+			cloud.intercept(s3Scheme, func(w http.ResponseWriter, r *http.Request) bool {
+				_, _ = w.Write([]byte(r.Header.Get("X-Block")))
+				return true
+			})
+			cloud.set(bucket.Logins()...)
+			got, err := Downloader{Registries: c.blocks}.fetch(t.Context(), "s3://public/files/page.tgz", "s3://public/charts", maxPage)
+			if string(got) != c.want || err != nil {
+				t.Errorf("got %q, %v", got, err)
+			}
+		})
+	}
+}

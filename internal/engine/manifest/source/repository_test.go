@@ -390,3 +390,26 @@ func TestAMissingArchiveWithoutADigestGetsNoPin(t *testing.T) {
 	_, _, err := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0"}.resolveInIndex(t.Context())
 	wantError(t, err, "page-1.0.0.tgz")
 }
+
+func TestWhichBlockAnArchiveOfAnIndexGets(t *testing.T) {
+	withoutLogins(t)
+	echo := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { _, _ = w.Write([]byte(r.Header.Get("Authorization"))) })
+	home, other := serve(t, echo), serve(t, echo)
+	ofRepository := Registry{URL: home + "/charts", Token: "repository"}
+	passing := Registry{URL: ofRepository.URL, Token: "repository", PassCredentials: true}
+	for name, c := range map[string]struct {
+		at     string
+		blocks Registries
+		want   string
+	}{
+		"another path has its own block": {home, Registries{ofRepository, {URL: home + "/files", Token: "files"}}, "Bearer repository"},
+		"another host has none":          {other, Registries{ofRepository}, ""},
+		"another host has its own":       {other, Registries{ofRepository, {URL: other, Token: "other"}}, "Bearer other"},
+		"pass_credentials wins over it":  {other, Registries{passing, {URL: other, Token: "other"}}, "Bearer repository"},
+	} {
+		chart := RepositoryChart{Repository: ofRepository.URL, Access: Downloader{Registries: c.blocks}}
+		if got, err := chart.download(t.Context(), c.at+"/files/page.tgz", provenanceFile); string(got) != c.want || err != nil {
+			t.Errorf("%s: got %q, %v", name, got, err)
+		}
+	}
+}

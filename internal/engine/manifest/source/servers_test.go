@@ -130,6 +130,16 @@ func TestIndexPointsElsewhere(t *testing.T) {
 	known[0].RequireSignature = true
 	_, err := chart.Load(t.Context())
 	wantError(t, err, "require_signature")
+
+	// An archive on a web server belongs to the repository that lists it, so only that block can require a signature.
+	known[len(known)-1].RequireSignature = true
+	chart.Version = "1.0.0"
+	if _, err := chart.Load(t.Context()); err != nil {
+		t.Error(err)
+	}
+	chart.Access.Registries = append(known, Registry{URL: index, RequireSignature: true})
+	_, err = chart.Load(t.Context())
+	wantError(t, err, "require_signature")
 }
 
 // withoutTypes lists referrers as cosign 3.0 does in a registry without the referrers API.

@@ -18,7 +18,7 @@ variable "values" {
 }
 
 variable "password_revision" {
-  description = "Raise it for a new password."
+  description = "Change it for a new password."
   type        = number
   default     = 1
 }

@@ -17,7 +17,7 @@ run "rotate" {
   }
 
   assert {
-    condition     = output.url == run.install.url
-    error_message = "A new password has changed the address."
+    condition     = component.shop.revision == 2
+    error_message = "The rotation has not upgraded the shop."
   }
 }

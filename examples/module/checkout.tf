@@ -3,6 +3,9 @@ ephemeral "component_secret" "shop" {
   name      = module.shop["production"].password.name
   secret    = module.shop["production"].password.secret
   key       = module.shop["production"].password.key
+
+  # OpenTofu needs this if the same run creates the password.
+  depends_on = [module.shop]
 }
 
 module "checkout" {

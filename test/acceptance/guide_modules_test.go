@@ -91,7 +91,7 @@ func TestAccLifeOfAModule(t *testing.T) {
 
 	objects := s.uids(shopLogin, shopWorkload)
 	s.replace("shops.tf", `module "shop"`, `module "store"`)
-	s.replace("checkout.tf", "module.shop[", "module.store[")
+	s.replace("checkout.tf", "module.shop", "module.store")
 	s.terraform(0, "get")
 	s.expectSays(s.refused(), "The component already exists", "add a moved block")
 	s.file("moved.tf", "moved {\n  from = module.shop\n  to   = module.store\n}\n")

@@ -33,7 +33,10 @@ const lastReleasedFormat = 14
 var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351", "dcd45890"}
 
 // conciseReleases have the current format. All their examples set concise_plans, so they also run without it.
-var conciseReleases = []string{"37ccd1c5", "6d7a80b3"}
+var conciseReleases = []string{releaseWithoutHelmMarks, "6d7a80b3"}
+
+// releaseWithoutHelmMarks lets a chart look up its own objects without Helm's label and annotations.
+const releaseWithoutHelmMarks = "37ccd1c5"
 
 // recreatingRelease recreates a ServiceAccount that is a hook.
 const recreatingRelease = "cd6a7dd"

@@ -1,0 +1,3 @@
+#   ~ ConfigMap/NAMESPACE/main: data.step
+
+step = "2"

@@ -1,0 +1,137 @@
+package examples_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
+
+// These tests check what docs/earlier-builds says about charts that look up their own objects.
+
+const nextStep = "-var-file=change.tfvars"
+
+// applyWithoutHelmMarks applies a chart with the template, and with a release whose lookups lack Helm's marks.
+func (u upgrade) applyWithoutHelmMarks(t *testing.T, earlier, template string) *example {
+	t.Helper()
+	e := newExample(t, "testdata/helm-marks", u.terraform, earlier, u.kubeconfig)
+	must(t, os.WriteFile(filepath.Join(e.work, "chart/templates/lookup.yaml"), []byte(template), 0o600))
+	e.apply()
+	return e
+}
+
+// ifAbsentOrOurs omits an object that exists without Helm's annotation for the release.
+func ifAbsentOrOurs(kind, name, manifest string) string {
+	return `{{ $live := lookup "v1" "` + kind + `" .Release.Namespace "` + name + `" }}
+{{ if or (not $live) (eq .Release.Name (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $live)) }}
+` + manifest + "\n{{ end }}\n"
+}
+
+func TestUpgradesWarnIfTheyReplaceAGeneratedPassword(t *testing.T) {
+	testneed.Long(t)
+	u := newUpgrade(t)
+	_, earlier := buildCommit(t, releaseWithoutHelmMarks)
+	login := ifAbsentOrOurs("Secret", "login", `{apiVersion: v1, kind: Secret, stringData: {password: "{{ randAlphaNum 16 }}"},
+  metadata: {name: login, annotations: {helm.sh/resource-policy: keep}}}`)
+	loseRecord := func(e *example) {
+		secrets := e.cluster.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("secrets")).Namespace(e.namespace)
+		must(e.t, secrets.Delete(e.ctx, "component.web", metav1.DeleteOptions{}))
+		e.apply()
+	}
+
+	for name, c := range map[string]struct {
+		past       func(*example)
+		isReplaced bool
+	}{
+		"after a replacement":      {func(e *example) { e.apply("-replace=component.web") }, true},
+		"after a lost record":      {loseRecord, true},
+		"without either, it stays": {func(*example) {}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			e := u.applyWithoutHelmMarks(t, earlier, login)
+			c.past(e)
+			password := func() string {
+				secret := e.written(e.components())["Secret/"+e.namespace+"/login"]
+				text, _, err := unstructured.NestedString(secret.Object, "data", "password")
+				must(t, err)
+				return text
+			}
+			before := password()
+			if before == "" {
+				t.Fatal("the earlier release has left no password")
+			}
+
+			must(t, e.dir.Override("kubewave/component", u.provider))
+			_, said := e.plan(nextStep)
+			if warns := strings.Contains(said, "will be replaced by generated ones"); warns != c.isReplaced {
+				t.Errorf("the plan warns: %t\n%s", warns, said)
+			}
+
+			e.apply(nextStep)
+			if isReplaced := password() != before; isReplaced != c.isReplaced {
+				t.Errorf("the password is replaced: %t", isReplaced)
+			}
+			e.expectEmptyPlan(nextStep)
+		})
+	}
+}
+
+func TestUpgradesRefuseALostChangeOfAnImmutableField(t *testing.T) {
+	testneed.Long(t)
+	u := newUpgrade(t)
+	_, earlier := buildCommit(t, releaseWithoutHelmMarks)
+	e := u.applyWithoutHelmMarks(t, earlier, ifAbsentOrOurs("ConfigMap", "fixed",
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: fixed}, immutable: true, data: {step: "{{ .Values.step }}"}}`))
+	e.apply(nextStep)
+	e.expectEmptyPlan(nextStep)
+
+	must(t, e.dir.Override("kubewave/component", u.provider))
+	result, err := e.dir.Run(e.ctx, e.withVariables("plan", nextStep)...)
+	must(t, err)
+	if result.ExitCode != 1 || !strings.Contains(result.Stderr, "The change affects an immutable field") {
+		t.Errorf("the plan ends with %d:\n%s%s", result.ExitCode, result.Stdout, result.Stderr)
+	}
+}
+
+func TestUpgradesUpdateWhatDerivesFromHelmsMarksOnce(t *testing.T) {
+	testneed.Long(t)
+	u := newUpgrade(t)
+	_, earlier := buildCommit(t, releaseWithoutHelmMarks)
+	const lookup = `{{ $main := lookup "v1" "ConfigMap" .Release.Namespace "main" }}`
+
+	for name, c := range map[string]struct {
+		manifest string
+		restarts bool
+	}{
+		"a copy of the labels": {`{apiVersion: v1, kind: ConfigMap, metadata: {name: copy},
+  data: {labels: {{ dig "metadata" "labels" dict $main | toJson | quote }}}}`, false},
+		"a hash of the object": {`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {
+  selector: {matchLabels: {app: web}},
+  template: {metadata: {labels: {app: web}, annotations: {checksum: "{{ toJson $main | sha256sum }}"}},
+    spec: {containers: [{name: web, image: "registry.example/web:1"}]}}}}`, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			e := u.applyWithoutHelmMarks(t, earlier, lookup+c.manifest)
+			// Only the second apply finds the object.
+			e.apply()
+			e.expectEmptyPlan()
+
+			must(t, e.dir.Override("kubewave/component", u.provider))
+			changes, said := e.plan()
+			if len(changes) != 1 || strings.Contains(said, "Restarts: Deployment web") != c.restarts {
+				t.Errorf("the plan changes\n%s\n%s", describe(changes), said)
+			}
+
+			e.apply()
+			e.expectEmptyPlan()
+		})
+	}
+}

@@ -91,6 +91,8 @@ func TestWhatHelmHasDeployedIsNoEdit(t *testing.T) {
 func TestATakeoverWithAnUpgradeBlamesNobody(t *testing.T) {
 	s := newHelmRelease(t, "helm3", everydayWeb)
 	s.must(s.upgrade())
+	// Helm does not wait, and a takeover also warns of a workload that is not ready.
+	s.eventually("the pods run", func() bool { return s.rolledOut(releasedWebID) })
 	s.importIt()
 	s.template(strings.Replace(everydayWeb, `image: "web:1"`, `image: "web:2", imagePullPolicy: Always`, 1))
 	s.compare(1, len(s.mustPlan().Checked.Warnings))

@@ -9,8 +9,8 @@ const (
 
 	loopOverObjects = `resource "terraform_data" "each" { for_each = toset(keys(nonsensitive(component.web.objects))) }`
 
-	followerOfPaint    = `resource "terraform_data" "follower" { triggers_replace = component.web.objects["ConfigMap/NAMESPACE/paint"] }`
-	followerIsReplaced = "terraform_data.follower must be replaced"
+	dependentResource   = `resource "terraform_data" "dependent" { triggers_replace = component.web.objects["ConfigMap/NAMESPACE/paint"] }`
+	dependentIsReplaced = "terraform_data.dependent must be replaced"
 
 	forbiddenRed = `values = { colour = "red" }
   lifecycle {
@@ -21,20 +21,20 @@ const (
   }`
 )
 
-// blueChartWithFollower applies a chart, and a resource that is replaced if its object changes.
-func blueChartWithFollower(t *testing.T, template string) *story {
-	s := newStory(t, "follower")
+// blueChartWithDependent applies a chart, and a resource that is replaced if its object changes.
+func blueChartWithDependent(t *testing.T, template string) *story {
+	s := newStory(t, "dependent")
 	s.files(minimalChart)
 	s.file("chart/templates/all.yaml", template)
 	s.chart(`values = { colour = "blue" }`)
-	s.file("follower.tf", followerOfPaint)
+	s.file("dependent.tf", dependentResource)
 	s.apply()
 	return s
 }
 
 func TestAccObjectsOfAReplacedChartWithALookupAreUnknown(t *testing.T) {
-	s := blueChartWithFollower(t, `{{ $_ := lookup "v1" "ConfigMap" .Release.Namespace "paint" }}`+paintedSettings)
-	s.expectSays(s.plan("-replace=component.web"), followerIsReplaced)
+	s := blueChartWithDependent(t, `{{ $_ := lookup "v1" "ConfigMap" .Release.Namespace "paint" }}`+paintedSettings)
+	s.expectSays(s.plan("-replace=component.web"), dependentIsReplaced)
 
 	s.file("each.tf", loopOverObjects)
 	s.expectSays(s.refused("-replace=component.web"), "Invalid for_each argument")
@@ -48,9 +48,9 @@ func TestAccObjectsOfAReplacedChartWithALookupAreUnknown(t *testing.T) {
 }
 
 func TestAccObjectsOfAReplacedChartWithoutALookupAreKnown(t *testing.T) {
-	s := blueChartWithFollower(t, paintedSettings)
+	s := blueChartWithDependent(t, paintedSettings)
 	s.file("each.tf", loopOverObjects)
-	s.expectOmits(s.plan("-replace=component.web"), followerIsReplaced)
+	s.expectOmits(s.plan("-replace=component.web"), dependentIsReplaced)
 
 	s.chart(forbiddenRed)
 	s.expectSays(s.refused("-replace=component.web"), "Red is forbidden.")

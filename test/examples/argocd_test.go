@@ -16,7 +16,7 @@ import (
 )
 
 // argoCDStory replays the writes of Argo CD 3.4. They are no drift, and one destroy removes the root, its child and Argo CD.
-func argoCDStory(e *example, change string) []component {
+func argoCDStory(e *example) []component {
 	client := func(plural string) dynamic.ResourceInterface {
 		return e.cluster.Dynamic.Resource(schema.GroupVersionResource{Group: "argoproj.io", Version: "v1alpha1", Resource: plural}).Namespace(e.namespace)
 	}
@@ -35,7 +35,7 @@ func argoCDStory(e *example, change string) []component {
 	create("argocd-server", "AppProject", "default")
 	create("argocd-controller", "Application", "shop", "resources-finalizer.argocd.argoproj.io")
 	must(e.t, patch("root", `{"status": {"sync": {"status": "Synced"}, "health": {"status": "Healthy"}}}`))
-	e.expectEmptyPlan(change)
+	e.expectEmptyPlan(withChange)
 
 	finalized := make(chan error, 1)
 	go func() {
@@ -49,7 +49,7 @@ func argoCDStory(e *example, change string) []component {
 		})
 	}()
 	components := e.components()
-	e.terraform(0, e.withVariables("destroy", "-auto-approve", change)...)
+	e.terraform(0, e.withVariables("destroy", "-auto-approve", withChange)...)
 	must(e.t, <-finalized)
 	definitions := schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
 	if _, err := e.cluster.Dynamic.Resource(definitions).Get(e.ctx, "applications.argoproj.io", metav1.GetOptions{}); !apierrors.IsNotFound(err) {

@@ -10,7 +10,7 @@ import (
 
 // cloudStory checks that the add-ons have the role, that the GitOps tool manages itself, and that the
 // cloud outlives all components.
-func cloudStory(e *example, change string) []component {
+func cloudStory(e *example) []component {
 	accounts := schema.GroupVersionResource{Version: "v1", Resource: "serviceaccounts"}
 	account, err := e.cluster.Dynamic.Resource(accounts).Namespace(e.namespace).Get(e.ctx, "dns", metav1.GetOptions{})
 	must(e.t, err)
@@ -22,12 +22,12 @@ func cloudStory(e *example, change string) []component {
 	_, err = e.cluster.Dynamic.Resource(deployments).Namespace(e.namespace).Patch(e.ctx, "gitops", types.MergePatchType,
 		[]byte(`{"spec": {"replicas": 2}}`), metav1.PatchOptions{FieldManager: "argocd-controller"})
 	must(e.t, err)
-	if said := e.terraform(0, e.withVariables("plan", change, "-detailed-exitcode")...); strings.Contains(said, "/gitops ") {
+	if said := e.terraform(0, e.withVariables("plan", withChange, "-detailed-exitcode")...); strings.Contains(said, "/gitops ") {
 		e.t.Errorf("the plan warns about the GitOps tool:\n%s", said)
 	}
 
 	components := e.components()
-	said := e.terraform(0, e.withVariables("destroy", "-auto-approve", change)...)
+	said := e.terraform(0, e.withVariables("destroy", "-auto-approve", withChange)...)
 	rest := said
 	for _, step := range []string{
 		"component.gitops: Destruction complete", "component.dns: Destroying", "component.network: Destruction complete",

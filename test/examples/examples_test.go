@@ -59,12 +59,15 @@ func TestExamples(t *testing.T) {
 
 // stories are what some examples promise beyond what is true for all. Each begins with the applied
 // change, and returns the components that there are in the end.
-var stories = map[string]func(e *example, change string) []component{
+var stories = map[string]func(e *example) []component{
 	"pipeline":      pipelineStory,
 	"patch":         patchStory,
 	"cloud-cluster": cloudStory,
 	"argo-cd":       argoCDStory,
 }
+
+// withChange is the argument that gives a command the change of an example.
+const withChange = "-var-file=change.tfvars"
 
 // An example is one folder of examples/, copied to where Terraform may leave its files.
 type example struct {
@@ -129,15 +132,14 @@ func (e *example) run() {
 	e.expectUntouched(before, e.settled(components))
 	e.expectSameState()
 
-	change := "-var-file=change.tfvars"
-	e.expectPlan(e.changes, change)
-	components = e.apply(change)
-	e.expectEmptyPlan(change)
+	e.expectPlan(e.changes, withChange)
+	components = e.apply(withChange)
+	e.expectEmptyPlan(withChange)
 	if more := stories[e.name]; more != nil {
-		components = more(e, change)
+		components = more(e)
 	}
 
-	e.terraform(0, e.withVariables("destroy", "-auto-approve", change)...)
+	e.terraform(0, e.withVariables("destroy", "-auto-approve", withChange)...)
 	for _, c := range components {
 		for _, object := range e.objects(c) {
 			e.t.Errorf("destroy left %s", live.ID(&object))

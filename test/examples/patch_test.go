@@ -7,7 +7,7 @@ import (
 )
 
 // patchStory checks that the default account has the patched fields, and outlives the component without them.
-func patchStory(e *example, change string) []component {
+func patchStory(e *example) []component {
 	expect := func(want ...any) {
 		e.t.Helper()
 		accounts := schema.GroupVersionResource{Version: "v1", Resource: "serviceaccounts"}
@@ -18,7 +18,7 @@ func patchStory(e *example, change string) []component {
 		}
 	}
 	expect(false, []any{map[string]any{"name": "mirror"}})
-	e.terraform(0, e.withVariables("destroy", "-auto-approve", change)...)
+	e.terraform(0, e.withVariables("destroy", "-auto-approve", withChange)...)
 	expect(nil, nil)
 	return nil
 }

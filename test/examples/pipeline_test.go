@@ -19,7 +19,7 @@ import (
 
 // pipelineStory shows what the README of the example promises. That the platform team changes one
 // field of each streamlet is what the change of the example has shown.
-func pipelineStory(e *example, change string) []component {
+func pipelineStory(e *example) []component {
 	topics := schema.GroupVersionResource{Group: "kafka.strimzi.io", Version: "v1", Resource: "kafkatopics"}
 	e.merge(topics, "orders", `{"spec": {"partitions": 12}}`)
 
@@ -33,14 +33,14 @@ func pipelineStory(e *example, change string) []component {
 		id("Deployment.apps", "validate"): "~ spec.template.metadata.annotations.terraform-provider-component/secret-hash",
 		id("Secret", "bill"):              "-", id("Deployment.apps", "bill"): "-",
 		id("Secret", "ship"): "+", id("Deployment.apps", "ship"): "+",
-	}, change)
+	}, withChange)
 	if !strings.Contains(said, ".spec.partitions: 12 -> 6") {
 		e.t.Errorf("the plan does not say how the topic differs:\n%s", said)
 	}
 	validate, collect := e.pod("validate"), e.pod("collect")
 	audit := testcluster.OpenAudit(e.t, e.kubeconfig)
-	e.apply(change)
-	e.expectEmptyPlan(change)
+	e.apply(withChange)
+	e.expectEmptyPlan(withChange)
 	if touched := audit.Writes(e.t, e.writes("kafkatopics.kafka.strimzi.io", "")); len(touched) > 0 {
 		e.t.Errorf("a topic was altered: %v", touched)
 	}
@@ -56,8 +56,8 @@ func pipelineStory(e *example, change string) []component {
 	e.merge(pods, old, `{"metadata": {"annotations": {"cluster.test/gone-after": "3s"}}}`)
 	e.edit("main.tf", `config = { MAX`, `reset = "first", config = { MAX`)
 	audit = testcluster.OpenAudit(e.t, e.kubeconfig)
-	e.apply(change)
-	e.expectEmptyPlan(change)
+	e.apply(withChange)
+	e.expectEmptyPlan(withChange)
 	var order []string
 	for _, write := range audit.Writes(e.t, func(w testcluster.Write) bool {
 		return e.writes("pods", old)(w) && w.Verb == "delete" || e.writes("jobs.batch", "")(w) && w.Verb != "delete"
@@ -73,8 +73,8 @@ func pipelineStory(e *example, change string) []component {
 	e.edit("main.tf", "pause:3.9", "pause:3.10")
 	e.edit("main.tf", `    collect  = {`, `    collect  = { reset = "first",`)
 	audit = testcluster.OpenAudit(e.t, e.kubeconfig)
-	components := e.apply(change)
-	e.expectEmptyPlan(change)
+	components := e.apply(withChange)
+	e.expectEmptyPlan(withChange)
 	resets := map[string]int{}
 	for _, write := range audit.Writes(e.t, e.writes("jobs.batch", "")) {
 		resets[write.Verb+" "+write.Name]++
@@ -86,7 +86,7 @@ func pipelineStory(e *example, change string) []component {
 	// The streamlet starts after a failed reset, and Terraform warns.
 	e.edit("pipeline/streamlet/streamlet.yaml", "    spec:\n      restartPolicy", "    metadata: {annotations: {cluster.test/fail: exit}}\n    spec:\n      restartPolicy")
 	e.edit("main.tf", `reset = "first", config`, `reset = "second", config`)
-	said = e.terraform(0, e.withVariables("apply", "-auto-approve", change)...)
+	said = e.terraform(0, e.withVariables("apply", "-auto-approve", withChange)...)
 	if !strings.Contains(said, "The reset of validate has failed") {
 		e.t.Errorf("the apply does not warn:\n%s", said)
 	}
@@ -94,7 +94,7 @@ func pipelineStory(e *example, change string) []component {
 
 	// The plan refuses a port without a topic.
 	e.edit("main.tf", `out = "orders"`, `out = "odrers"`)
-	refused, err := e.dir.Run(e.ctx, e.withVariables("plan", change)...)
+	refused, err := e.dir.Run(e.ctx, e.withVariables("plan", withChange)...)
 	if err != nil || !strings.Contains(refused.Stderr, "collect.out (odrers)") {
 		e.t.Fatalf("the plan does not refuse the port: %v, %+v", err, refused)
 	}

@@ -1,6 +1,7 @@
 package examples_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -14,8 +15,6 @@ import (
 )
 
 // These tests check what docs/earlier-builds says about charts that look up their own objects.
-
-const nextStep = "-var-file=change.tfvars"
 
 // applyWithoutHelmMarks applies a chart with the template, and with a release whose lookups lack Helm's marks.
 func (u upgrade) applyWithoutHelmMarks(t *testing.T, earlier, template string) *example {
@@ -69,16 +68,19 @@ func TestUpgradesWarnIfTheyReplaceAGeneratedPassword(t *testing.T) {
 			}
 
 			must(t, e.dir.Override("kubewave/component", u.provider))
-			_, said := e.plan(nextStep)
+			// The first plan warns, although the configuration is unchanged.
+			said := e.terraform(0, e.withVariables("plan")...)
 			if warns := strings.Contains(said, "will be replaced by generated ones"); warns != c.isReplaced {
 				t.Errorf("the plan warns: %t\n%s", warns, said)
 			}
 
-			e.apply(nextStep)
+			e.apply()
+			components := e.apply(withChange)
 			if isReplaced := password() != before; isReplaced != c.isReplaced {
 				t.Errorf("the password is replaced: %t", isReplaced)
 			}
-			e.expectEmptyPlan(nextStep)
+			e.expectEmptyPlan(withChange)
+			e.destroy(components, withChange)
 		})
 	}
 }
@@ -89,15 +91,20 @@ func TestUpgradesRefuseALostChangeOfAnImmutableField(t *testing.T) {
 	_, earlier := buildCommit(t, releaseWithoutHelmMarks)
 	e := u.applyWithoutHelmMarks(t, earlier, ifAbsentOrOurs("ConfigMap", "fixed",
 		`{apiVersion: v1, kind: ConfigMap, metadata: {name: fixed}, immutable: true, data: {step: "{{ .Values.step }}"}}`))
-	e.apply(nextStep)
-	e.expectEmptyPlan(nextStep)
+	e.apply(withChange)
+	e.expectEmptyPlan(withChange)
 
 	must(t, e.dir.Override("kubewave/component", u.provider))
-	result, err := e.dir.Run(e.ctx, e.withVariables("plan", nextStep)...)
+	result, err := e.dir.Run(e.ctx, e.withVariables("plan", withChange)...)
 	must(t, err)
 	if result.ExitCode != 1 || !strings.Contains(result.Stderr, "The change affects an immutable field") {
 		t.Errorf("the plan ends with %d:\n%s%s", result.ExitCode, result.Stdout, result.Stderr)
 	}
+
+	// The user takes the change back.
+	components := e.apply()
+	e.expectEmptyPlan()
+	e.destroy(components)
 }
 
 func TestUpgradesUpdateWhatDerivesFromHelmsMarksOnce(t *testing.T) {
@@ -105,24 +112,36 @@ func TestUpgradesUpdateWhatDerivesFromHelmsMarksOnce(t *testing.T) {
 	u := newUpgrade(t)
 	_, earlier := buildCommit(t, releaseWithoutHelmMarks)
 	const lookup = `{{ $main := lookup "v1" "ConfigMap" .Release.Namespace "main" }}`
+	deployment := func(labels, checksum string) string {
+		return `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: ` + labels + `}, spec: {
+  selector: {matchLabels: {app: web}},
+  template: {metadata: {labels: {app: web}, annotations: {checksum: "` + checksum + `"}},
+    spec: {containers: [{name: web, image: "registry.example/web:1"}]}}}}`
+	}
+	const copiedLabels = `{{ pick (dig "metadata" "labels" dict $main) "app.kubernetes.io/managed-by" | toJson }}`
 
 	for name, c := range map[string]struct {
 		manifest string
 		restarts bool
 	}{
-		"a copy of the labels": {`{apiVersion: v1, kind: ConfigMap, metadata: {name: copy},
-  data: {labels: {{ dig "metadata" "labels" dict $main | toJson | quote }}}}`, false},
-		"a hash of the object": {`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {
-  selector: {matchLabels: {app: web}},
-  template: {metadata: {labels: {app: web}, annotations: {checksum: "{{ toJson $main | sha256sum }}"}},
-    spec: {containers: [{name: web, image: "registry.example/web:1"}]}}}}`, true},
+		"a copy of the labels": {deployment(copiedLabels, "none"), false},
+		"a hash of the object": {deployment("{}", "{{ toJson $main | sha256sum }}"), true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			e := u.applyWithoutHelmMarks(t, earlier, lookup+c.manifest)
 			// Only the second apply finds the object.
-			e.apply()
+			components := e.apply()
 			e.expectEmptyPlan()
+			podTemplate := func() string {
+				web := e.written(components)["Deployment.apps/"+e.namespace+"/web"]
+				template, exists, err := unstructured.NestedMap(web.Object, "spec", "template")
+				if err != nil || !exists {
+					t.Fatalf("the Deployment has no pod template: %v", err)
+				}
+				return fmt.Sprint(template)
+			}
+			before := podTemplate()
 
 			must(t, e.dir.Override("kubewave/component", u.provider))
 			changes, said := e.plan()
@@ -131,7 +150,11 @@ func TestUpgradesUpdateWhatDerivesFromHelmsMarksOnce(t *testing.T) {
 			}
 
 			e.apply()
+			if restarts := podTemplate() != before; restarts != c.restarts {
+				t.Errorf("the apply restarts the pods: %t", restarts)
+			}
 			e.expectEmptyPlan()
+			e.destroy(components)
 		})
 	}
 }

@@ -17,8 +17,7 @@ func TestUpgradesKeepAnAccountThatIsAHook(t *testing.T) {
 	before := e.written(components)
 	e.expectEmptyPlanOf(u.provider)
 
-	const change = "-var-file=change.tfvars"
-	if said := e.terraform(0, e.withVariables("apply", "-auto-approve", change)...); strings.Contains(said, "other tools") {
+	if said := e.terraform(0, e.withVariables("apply", "-auto-approve", withChange)...); strings.Contains(said, "other tools") {
 		t.Errorf("the plan blames another tool for the former label:\n%s", said)
 	}
 	after := e.written(components)
@@ -27,5 +26,5 @@ func TestUpgradesKeepAnAccountThatIsAHook(t *testing.T) {
 	if labels := account.GetLabels(); labels["shop"] != "" || labels["store"] == "" {
 		t.Errorf("the account has the labels %v", labels)
 	}
-	e.expectEmptyPlan(change)
+	e.expectEmptyPlan(withChange)
 }

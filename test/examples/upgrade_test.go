@@ -35,7 +35,7 @@ var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2"
 // conciseReleases have the current format. All their examples set concise_plans, so they also run without it.
 var conciseReleases = []string{releaseWithoutHelmMarks, "6d7a80b3"}
 
-// releaseWithoutHelmMarks lets a chart look up its own objects without Helm's label and annotations.
+// In releaseWithoutHelmMarks, a chart's own objects lack Helm's marks when it looks them up.
 const releaseWithoutHelmMarks = "37ccd1c5"
 
 // recreatingRelease recreates a ServiceAccount that is a hook.
@@ -195,19 +195,24 @@ func (e *example) continueWith(provider string, components []component) {
 	e.expectKept(before, after)
 	e.expectEmptyPlan()
 
-	change := "-var-file=change.tfvars"
-	e.expectPlan(e.changes, change)
-	components = append(components, e.apply(change)...)
-	e.expectEmptyPlan(change)
+	e.expectPlan(e.changes, withChange)
+	components = append(components, e.apply(withChange)...)
+	e.expectEmptyPlan(withChange)
 	maps.DeleteFunc(before, func(id string, object unstructured.Unstructured) bool {
 		return strings.Contains(describe(e.changes), id) || strings.Contains(object.GetAnnotations()["helm.sh/hook"], "upgrade")
 	})
 	e.expectKept(before, e.written(components))
 
 	if e.name == "argo-cd" {
-		argoCDStory(e, change) // Only Argo CD removes the finalizer of an Application.
+		argoCDStory(e) // Only Argo CD removes the finalizer of an Application.
 	}
-	e.terraform(0, e.withVariables("destroy", "-auto-approve", change)...)
+	e.destroy(components, withChange)
+}
+
+// destroy destroys the example, which must leave no object of the components, and no record.
+func (e *example) destroy(components []component, args ...string) {
+	e.t.Helper()
+	e.terraform(0, e.withVariables("destroy", append(args, "-auto-approve")...)...)
 	for id := range e.marked(components) {
 		e.t.Errorf("destroy left %s", id)
 	}

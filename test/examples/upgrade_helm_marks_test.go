@@ -1,9 +1,11 @@
 package examples_test
 
 import (
+	"encoding/base64"
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -32,12 +34,32 @@ func ifAbsentOrOurs(kind, name, manifest string) string {
 ` + manifest + "\n{{ end }}\n"
 }
 
+// advised returns what the group of a pattern matches in a message.
+func (e *example) advised(said, pattern string) string {
+	e.t.Helper()
+	found := regexp.MustCompile(pattern).FindStringSubmatch(said)
+	if found == nil {
+		e.t.Fatalf("the message lacks %s:\n%s", pattern, said)
+	}
+	return found[1]
+}
+
+// addArguments adds arguments or blocks to the resource component.web.
+func (e *example) addArguments(text string) {
+	e.t.Helper()
+	block := "resource \"component\" \"web\" {\n" + text + "\n}\n"
+	must(e.t, os.WriteFile(filepath.Join(e.work, "override.tf"), []byte(block), 0o600))
+}
+
 func TestUpgradesWarnIfTheyReplaceAGeneratedPassword(t *testing.T) {
 	testneed.Long(t)
 	u := newUpgrade(t)
 	_, earlier := buildCommit(t, releaseWithoutHelmMarks)
-	login := ifAbsentOrOurs("Secret", "login", `{apiVersion: v1, kind: Secret, stringData: {password: "{{ randAlphaNum 16 }}"},
-  metadata: {name: login, annotations: {helm.sh/resource-policy: keep}}}`)
+	const warning = "will be replaced by generated ones"
+	login := ifAbsentOrOurs("Secret", "login", `{apiVersion: v1, kind: Secret,
+  metadata: {name: login, annotations: {helm.sh/resource-policy: keep}},
+  stringData: {password: "{{ .Values.password | default (randAlphaNum 16) }}"}}`)
+	replace := func(e *example) { e.apply("-replace=component.web") }
 	loseRecord := func(e *example) {
 		secrets := e.cluster.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("secrets")).Namespace(e.namespace)
 		must(e.t, secrets.Delete(e.ctx, "component.web", metav1.DeleteOptions{}))
@@ -45,12 +67,14 @@ func TestUpgradesWarnIfTheyReplaceAGeneratedPassword(t *testing.T) {
 	}
 
 	for name, c := range map[string]struct {
-		past       func(*example)
-		isReplaced bool
+		past                             func(*example)
+		warns, followsAdvice, isReplaced bool
 	}{
-		"after a replacement":      {func(e *example) { e.apply("-replace=component.web") }, true},
-		"after a lost record":      {loseRecord, true},
-		"without either, it stays": {func(*example) {}, false},
+		"after a replacement":             {past: replace, warns: true, isReplaced: true},
+		"after a lost record":             {past: loseRecord, warns: true, isReplaced: true},
+		"advice after a replacement":      {past: replace, warns: true, followsAdvice: true},
+		"advice after a lost record":      {past: loseRecord, warns: true, followsAdvice: true},
+		"without either, nothing changes": {past: func(*example) {}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -60,7 +84,9 @@ func TestUpgradesWarnIfTheyReplaceAGeneratedPassword(t *testing.T) {
 				secret := e.written(e.components())["Secret/"+e.namespace+"/login"]
 				text, _, err := unstructured.NestedString(secret.Object, "data", "password")
 				must(t, err)
-				return text
+				plain, err := base64.StdEncoding.DecodeString(text)
+				must(t, err)
+				return string(plain)
 			}
 			before := password()
 			if before == "" {
@@ -70,8 +96,17 @@ func TestUpgradesWarnIfTheyReplaceAGeneratedPassword(t *testing.T) {
 			must(t, e.dir.Override("kubewave/component", u.provider))
 			// The first plan warns, although the configuration is unchanged.
 			said := e.terraform(0, e.withVariables("plan")...)
-			if warns := strings.Contains(said, "will be replaced by generated ones"); warns != c.isReplaced {
+			if warns := strings.Contains(said, warning); warns != c.warns {
 				t.Errorf("the plan warns: %t\n%s", warns, said)
+			}
+
+			if c.followsAdvice {
+				e.advised(said, `(sensitive_values)`)
+				e.addArguments(`sensitive_values = yamlencode({ password = "` + before + `" })`)
+				said = e.terraform(0, e.withVariables("plan")...)
+				if strings.Contains(said, warning) || strings.Contains(said, before) {
+					t.Errorf("the plan still warns, or prints the password:\n%s", said)
+				}
 			}
 
 			e.apply()
@@ -89,22 +124,48 @@ func TestUpgradesRefuseALostChangeOfAnImmutableField(t *testing.T) {
 	testneed.Long(t)
 	u := newUpgrade(t)
 	_, earlier := buildCommit(t, releaseWithoutHelmMarks)
-	e := u.applyWithoutHelmMarks(t, earlier, ifAbsentOrOurs("ConfigMap", "fixed",
-		`{apiVersion: v1, kind: ConfigMap, metadata: {name: fixed}, immutable: true, data: {step: "{{ .Values.step }}"}}`))
-	e.apply(withChange)
-	e.expectEmptyPlan(withChange)
-
-	must(t, e.dir.Override("kubewave/component", u.provider))
-	result, err := e.dir.Run(e.ctx, e.withVariables("plan", withChange)...)
-	must(t, err)
-	if result.ExitCode != 1 || !strings.Contains(result.Stderr, "The change affects an immutable field") {
-		t.Errorf("the plan ends with %d:\n%s%s", result.ExitCode, result.Stdout, result.Stderr)
+	fixed := ifAbsentOrOurs("ConfigMap", "fixed",
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: fixed}, immutable: true, data: {step: "{{ .Values.step }}"}}`)
+	liveStep := func(e *example) string {
+		object := e.written(e.components())["ConfigMap/"+e.namespace+"/fixed"]
+		step, _, err := unstructured.NestedString(object.Object, "data", "step")
+		must(e.t, err)
+		return step
 	}
 
-	// The user takes the change back.
-	components := e.apply()
-	e.expectEmptyPlan()
-	e.destroy(components)
+	for name, c := range map[string]struct {
+		// mend returns the arguments of the further commands.
+		mend func(e *example, refusal string) []string
+		step string
+	}{
+		"the user takes the change back": {func(*example, string) []string { return nil }, "1"},
+		"the user pastes the patch": {func(e *example, refusal string) []string {
+			e.addArguments(e.advised(refusal, `(?s)( *post_build \{.*\})`))
+			return []string{withChange}
+		}, "2"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			e := u.applyWithoutHelmMarks(t, earlier, fixed)
+			e.apply(withChange)
+			e.expectEmptyPlan(withChange)
+
+			must(t, e.dir.Override("kubewave/component", u.provider))
+			result, err := e.dir.Run(e.ctx, e.withVariables("plan", withChange)...)
+			must(t, err)
+			if result.ExitCode != 1 || !strings.Contains(result.Stderr, "The change affects an immutable field") {
+				t.Fatalf("the plan ends with %d:\n%s%s", result.ExitCode, result.Stdout, result.Stderr)
+			}
+
+			args := c.mend(e, result.Stderr)
+			components := e.apply(args...)
+			if step := liveStep(e); step != c.step {
+				t.Errorf("the ConfigMap has the step %q instead of %q", step, c.step)
+			}
+			e.expectEmptyPlan(args...)
+			e.destroy(components, args...)
+		})
+	}
 }
 
 func TestUpgradesUpdateWhatDerivesFromHelmsMarksOnce(t *testing.T) {

@@ -120,33 +120,55 @@ func TestTheRightToDeleteSilencesNoRefusal(t *testing.T) {
 }
 
 // One hook of Consul's chart creates an instance of its CRD, and a pre-delete hook deletes that.
-func TestWhatConsulsHookHasCreatedDoesNotBlockItsDestroy(t *testing.T) {
+// The parts share the name of the CRD, so they run one after the other.
+func TestWhatConsulsHookHasCreatedDoesNotBlockItsCRD(t *testing.T) {
 	t.Parallel()
 	const (
-		kind   = "GatewayClassConfig.consul.hashicorp.com/"
-		config = "{apiVersion: consul.hashicorp.com/v1, kind: GatewayClassConfig, metadata: {name: %s}, spec: {}}"
+		resource = "gatewayclassconfigs.consul.hashicorp.com"
+		kind     = "GatewayClassConfig.consul.hashicorp.com/"
+		config   = "{apiVersion: consul.hashicorp.com/v1, kind: GatewayClassConfig, metadata: {name: %s}, spec: {}}"
 	)
-	r := newRig(t)
 	definition := schemalessType("GatewayClassConfig", "consul.hashicorp.com")
-	r.leaves(r.parse(definition)[0])
+	addingHook := func(r *rig) string {
+		r.leaves(r.parse(definition)[0])
+		hook := workingHook{name: "add", events: "post-install", verbs: "create", resource: resource}
+		return r.giveWork(hook, func(as hookAccount) error {
+			return as.create("consul-k8s-control-plane", r.parse(fmt.Sprintf(config, "consul-api-gateway"))[0])
+		})
+	}
 
-	hook := workingHook{name: "add", events: "post-install", verbs: "create", resource: "gatewayclassconfigs.consul.hashicorp.com"}
-	hooks := r.giveWork(hook, func(as hookAccount) error {
-		return as.create("consul-k8s-control-plane", r.parse(fmt.Sprintf(config, "consul-api-gateway"))[0])
+	t.Run("in the destroy of the chart", func(t *testing.T) {
+		r := newRig(t)
+		hook := workingHook{name: "tidy", events: "pre-delete", verbs: "delete", resource: resource}
+		tidyingHook := r.giveWork(hook, func(as hookAccount) error {
+			return as.remove(kind+"consul-api-gateway", metav1.DeletePropagationBackground)
+		})
+		s := r.chartStory("c", "---\n"+definition+addingHook(r)+tidyingHook)
+		s.mustApply()
+
+		// The hook could delete data, so it must not run before the safeguard has passed.
+		r.create(fmt.Sprintf(config, "of-a-user"))
+		r.compare("", r.createdDuring(func() { r.wantError(s.destroy(), "of-a-user") }))
+		r.mustLive(kind + "consul-api-gateway")
+
+		r.remove(kind + "of-a-user")
+		r.wantSays(s.deletionWarnings(), "consul-api-gateway")
+		r.compare("tidy", r.createdDuring(s.mustDestroy))
 	})
-	hook = workingHook{name: "tidy", events: "pre-delete", verbs: "delete", resource: hook.resource}
-	hooks += r.giveWork(hook, func(as hookAccount) error {
-		return as.remove(kind+"consul-api-gateway", metav1.DeletePropagationBackground)
+
+	t.Run("another component with the CRD names it", func(t *testing.T) {
+		r := newRig(t)
+		crds := r.story("crds", configMap("own")+"\n---\n"+definition)
+		crds.mustApply()
+		chart := r.chartStory("c", addingHook(r))
+		chart.mustApply()
+
+		crds.write(configMap("own"))
+		r.wantSays(crds.planWarnings(), "consul-api-gateway")
+
+		crds.write(configMap("own") + "\n---\n" + definition)
+		r.wantSays(crds.deletionWarnings(), "consul-api-gateway")
+		crds.mustDestroy()
+		chart.mustDestroy()
 	})
-	s := r.chartStory("c", "---\n"+definition+hooks)
-	s.mustApply()
-
-	// The hook could delete data, so it must not run before the safeguard has passed.
-	r.create(fmt.Sprintf(config, "of-a-user"))
-	r.compare("", r.createdDuring(func() { r.wantError(s.destroy(), "of-a-user") }))
-	r.mustLive(kind + "consul-api-gateway")
-
-	r.remove(kind + "of-a-user")
-	r.wantSays(s.deletionWarnings(), "consul-api-gateway")
-	r.compare("tidy", r.createdDuring(s.mustDestroy))
 }

@@ -63,19 +63,23 @@ func TestAccWhatDiffersInATest(t *testing.T) {
 	})
 }
 
+// withAliasUnderTest returns a module in which the claim of the component a moves to b, which belongs to an alias.
 // Each alias of a test file has a process of its own, which serves all runs.
-func TestAccMoveToAnAliasInATest(t *testing.T) {
+func withAliasUnderTest(t *testing.T, runs string) *story {
 	s := newStory(t, "tested")
 	s.file("main.tf", `
 variable "moved" { default = false }
+variable "removed" { default = false }
 locals {
   claim = { "data.yaml" = "`+claimManifest("data")+`" }
   own   = { "own.yaml" = "{apiVersion: v1, kind: ConfigMap, metadata: {name: own}}" }
 }
 resource "component" "a" {
-  name      = "a"
-  namespace = "NAMESPACE"
-  source    = { files = merge(local.own, var.moved ? {} : local.claim) }
+  count      = var.removed ? 0 : 1
+  name       = "a"
+  namespace  = "NAMESPACE"
+  source     = { files = merge(local.own, var.moved ? {} : local.claim) }
+  depends_on = [component.b]
 }
 resource "component" "b" {
   provider        = component.second
@@ -84,18 +88,55 @@ resource "component" "b" {
   namespace       = "NAMESPACE"
   adoption_policy = "Always"
   source          = { files = local.claim }
-  depends_on      = [component.a]
 }
 `)
 	block := s.underTest()
 	s.replace("provider.tf", `"kubewave/component"`, `"kubewave/component", configuration_aliases = [component.second]`)
-	s.file("tests/it.tftest.hcl", block+strings.Replace(block, "{", "{\n  alias = \"second\"", 1)+
-		"run \"install\" {}\nrun \"move\" {\n  variables { moved = true }\n}\n")
-	s.expectSays(s.terraform(failure, "test", "-no-color"), "Error: Moved object would be deleted")
-	s.expectGone("PersistentVolumeClaim/NAMESPACE/data")
+	s.file("tests/it.tftest.hcl", block+strings.Replace(block, "{", "{\n  alias = \"second\"", 1)+"run \"install\" {}\n"+runs)
+	return s
+}
 
-	s.replace("main.tf", "depends_on      = [component.a]", "")
-	s.replace("main.tf", `name      = "a"`, "name = \"a\"\n  depends_on = [component.b]")
-	s.expectSays(s.terraform(0, "test", "-no-color"), "component NAMESPACE/b takes it over")
-	s.expectGone("Secret/NAMESPACE/component.a", "Secret/NAMESPACE/component.b")
+func TestAccMoveToAnAliasInATest(t *testing.T) {
+	acceptance(t)
+	const (
+		claim        = "PersistentVolumeClaim/NAMESPACE/data"
+		takeover     = "component NAMESPACE/b takes it over"
+		move         = "run \"move\" {\n  variables { moved = true }\n}\n"
+		plannedMove  = "run \"plan\" {\n  command = plan\n  variables { moved = true }\n}\n"
+		moveAndLeave = "run \"remove\" {\n  variables {\n    moved   = true\n    removed = true\n  }\n}\n"
+	)
+	records := []string{"Secret/NAMESPACE/component.a", "Secret/NAMESPACE/component.b"}
+
+	t.Run("the wrong order fails", func(t *testing.T) {
+		s := withAliasUnderTest(t, move)
+		s.replace("main.tf", "depends_on = [component.b]", "")
+		s.replace("main.tf", "provider        = component.second", "provider = component.second\n  depends_on = [component.a]")
+		s.expectSays(s.terraform(failure, "test", "-no-color"), "Error: Moved object would be deleted")
+		s.expectGone(claim)
+	})
+
+	t.Run("a move that was only planned leaves nothing", func(t *testing.T) {
+		s := withAliasUnderTest(t, plannedMove)
+		runs, teardown, _ := strings.Cut(s.terraform(0, "test", "-no-color"), "tearing down")
+		s.expectSays(runs, takeover)
+		s.expectOmits(teardown, takeover)
+		s.expectGone(append(records, claim)...)
+	})
+
+	// An adopted claim outlives the teardown.
+	for name, runs := range map[string]string{
+		"a move":                             move,
+		"a move after its plan":              plannedMove + move,
+		"a removed component after the plan": plannedMove + moveAndLeave,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := withAliasUnderTest(t, runs)
+			said := s.terraform(0, "test", "-no-color")
+			lastRun := said[strings.LastIndex(said, `run "`):]
+			s.expectSays(lastRun, takeover)
+			s.expectOmits(said, "will be deleted with its data")
+			s.expectGone(records...)
+			s.expectExists(claim)
+		})
+	}
 }

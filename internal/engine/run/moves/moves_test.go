@@ -79,10 +79,11 @@ func TestWhichGainsALaterPlanFinds(t *testing.T) {
 		// run is that of the process that ends, which is the gainer itself if it is empty.
 		run, want string
 	}{
-		"the plan's own process withdraws":   {(*Tracker).Withdraw, "", ""},
-		"an alias withdraws":                 {(*Tracker).Withdraw, "run", api.ID},
-		"another process of the run applies": {(*Tracker).StopSharing, "run", ""},
-		"another run applies":                {(*Tracker).StopSharing, "run2", api.ID},
+		"the plan's own process withdraws":    {(*Tracker).Withdraw, "", ""},
+		"a further run of its process begins": {New().Follow, "", ""},
+		"an alias withdraws":                  {(*Tracker).Withdraw, "run", api.ID},
+		"another process of the run applies":  {(*Tracker).StopSharing, "run", ""},
+		"another run applies":                 {(*Tracker).StopSharing, "run2", api.ID},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir, at := t.TempDir(), ObjectOf(web, settings)
@@ -180,6 +181,37 @@ func TestADestroyIgnoresTheGainsOfThePlanBeforeIt(t *testing.T) {
 			getter := processes["own"].Lose(at, Loss{Owner: web.ID, Destroyed: c.destroyed})
 			if later := processes["own"].Gainer(at, web.ID); getter != c.getter || later != c.getter {
 				t.Errorf("the getter is %q, and then %q, want %q", getter, later, c.getter)
+			}
+		})
+	}
+}
+
+func TestATeardownIgnoresTheGainsOfARunThatOnlyPlanned(t *testing.T) {
+	for name, c := range map[string]struct {
+		// refreshedBefore is what the former run has refreshed.
+		refreshedBefore           string
+		refreshesAgain, destroyed bool
+		getter                    string
+	}{
+		"the teardown deletes the object":        {web.ID, false, true, ""},
+		"a further run removes the component":    {web.ID, true, true, api.ID},
+		"an update heeds the gain":               {web.ID, false, false, api.ID},
+		"only another component had its refresh": {distant.ID, false, true, api.ID},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir, at := t.TempDir(), ObjectOf(web, settings)
+			former, alias, next := New(), New(), New()
+			former.Journal, alias.Journal = hint.OpenJournal(dir, "run"), hint.OpenJournal(dir, "run")
+			former.BeginRefresh(c.refreshedBefore)
+			alias.Gain(at, api.ID)
+
+			next.Follow(former)
+			next.Journal = hint.OpenJournal(dir, "run")
+			if c.refreshesAgain {
+				next.BeginRefresh(web.ID)
+			}
+			if getter := next.Lose(at, Loss{Owner: web.ID, Destroyed: c.destroyed}); getter != c.getter {
+				t.Errorf("the getter is %q, want %q", getter, c.getter)
 			}
 		})
 	}

@@ -1,10 +1,13 @@
 package engine_test
 
 import (
+	"context"
 	"maps"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -41,12 +44,13 @@ func TestChangesDoNotDependOnTheClock(t *testing.T) {
 		Private: record.Private{ManifestDigests: created.ManifestDigests},
 	}
 	first := plan(prior)
-	second := plan(prior)
-	for tries := 0; maps.Equal(first.Objects, second.Objects); tries++ {
-		if tries == 1000 {
-			t.Fatal("the clock stands still")
-		}
+	var second *preview.Planned
+	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
 		second = plan(prior)
+		return !maps.Equal(first.Objects, second.Objects), nil
+	})
+	if err != nil {
+		t.Fatalf("no plan shows another second: %v", err)
 	}
 	if diff := cmp.Diff(first.Changes, second.Changes); diff != "" {
 		t.Error(diff)

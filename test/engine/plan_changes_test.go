@@ -1,13 +1,10 @@
 package engine_test
 
 import (
-	"context"
 	"maps"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
-	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -45,13 +42,11 @@ func TestChangesDoNotDependOnTheClock(t *testing.T) {
 	}
 	first := plan(prior)
 	var second *preview.Planned
-	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+	offline := &rig{T: t}
+	offline.eventually("a plan shows another second", func() bool {
 		second = plan(prior)
-		return !maps.Equal(first.Objects, second.Objects), nil
+		return !maps.Equal(first.Objects, second.Objects)
 	})
-	if err != nil {
-		t.Fatalf("no plan shows another second: %v", err)
-	}
 	if diff := cmp.Diff(first.Changes, second.Changes); diff != "" {
 		t.Error(diff)
 	}

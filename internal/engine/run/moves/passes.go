@@ -46,10 +46,10 @@ func (m *Tracker) Follow(former *Tracker) {
 	if m == nil || former == nil {
 		return
 	}
+	former.Withdraw()
+
 	former.mu.Lock()
 	defer former.mu.Unlock()
-
-	former.Journal.Withdraw()
 	m.passes.refreshedBefore = maps.Clone(former.passes.refreshed)
 }
 

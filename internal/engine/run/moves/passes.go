@@ -33,7 +33,7 @@ func newPasses() passes {
 }
 
 // isObsolete reports whether a gain belongs to the first pass of a destroy. If this process deletes the loser, but
-// another process or a former Tracker has refreshed it, this is the second pass. Then only its own gains count.
+// another process or the former Tracker has refreshed it, this is the second pass. Then only its own gains count.
 func (p passes) isObsolete(g gain, loser string) bool {
 	// A further run of a test that removes the loser refreshes it again.
 	onlyRefreshedBefore := p.refreshedBefore[loser] && !p.refreshed[loser]

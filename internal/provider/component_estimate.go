@@ -40,7 +40,7 @@ func (r *componentResource) unknownWarnings(
 	ctx context.Context, c component.Component, unknown []string, reported plan.ReportedUnusedValues,
 	prior *record.Prior, m componentModel, state *componentModel,
 ) []fault.Warning {
-	warning := r.explainMinus(unknownWarning(c, unknown), prior)
+	warning := unknownWarning(c, unknown)
 	if r.data.settings.SkipChecks.Has(component.CheckEstimate) || c.Suspend || !m.onlyValuesAreUnknown(unknown) {
 		// The user has turned estimates off, or suspend = true prevents any change. Or no placeholder can stand in
 		// for an input, such as the version of the chart.

@@ -4,8 +4,7 @@
 // [Read] turns the JSON of a plan into a [Report]. [Report.Markdown], [Report.HTML] and [Report.Text]
 // print it. It only prints the versions of components, and what their attributes "changes", "details" and
 // "objects" say, without values that the plan marks as sensitive.
-// It never prints variables, outputs or attributes of other resources. The provider's "concise_plans" does not alter the
-// report (concise.go).
+// It never prints variables, outputs or attributes of other resources.
 //
 // # When values are hidden
 //

@@ -65,7 +65,6 @@ type providerModel struct {
 	AllowClusterChange     types.Bool   `tfsdk:"allow_cluster_change"`
 	OnUnreachable          types.String `tfsdk:"on_unreachable"`
 	PlanDetails            types.String `tfsdk:"plan_details"`
-	ConcisePlans           types.Bool   `tfsdk:"concise_plans"`
 	TerminalProgress       types.Bool   `tfsdk:"terminal_progress"`
 	SkipChecks             types.Set    `tfsdk:"skip_checks"`
 	ReadinessRules         types.String `tfsdk:"readiness_rules"`
@@ -197,13 +196,6 @@ func Schema() schema.Schema {
 					"except schemas and long texts. It hides no values from warnings or from `component-report`.",
 				Validators: []validator.String{validate.OneOf(DetailsOfOverview, DetailsOfFields, DetailsOfChanges, DetailsOfManifests)},
 			},
-			"concise_plans": schema.BoolAttribute{
-				Optional: true,
-				MarkdownDescription: "If `true`, plans omit `changes` and `summary`, whose old values describe earlier applies. " +
-					"Instead, `details` names each changed object. " +
-					"The omitted attributes are null, and programs find their values in `provider_data`. " +
-					"The value must be known at plan. Default: `false`.",
-			},
 			"terminal_progress": schema.BoolAttribute{
 				Optional: true,
 				MarkdownDescription: "If `true`, a component that has waited for 15 seconds says on your terminal what it waits for. " +
@@ -227,7 +219,6 @@ func (m providerModel) settings(ctx context.Context, getenv func(string) string)
 		AllowClusterChange:     m.AllowClusterChange.ValueBool(),
 		OnUnreachable:          values.StringOr(m.OnUnreachable, UnreachableIsError),
 		PlanDetails:            values.StringOr(m.PlanDetails, DetailsOfChanges),
-		ConcisePlans:           m.ConcisePlans.ValueBool(),
 		Quiet:                  m.TerminalProgress.Equal(types.BoolValue(false)),
 		AnnotationPrefix:       values.StringOr(m.AnnotationPrefix, defaultAnnotationPrefix),
 		FieldManager:           values.StringOr(m.FieldManager, defaultFieldManager),

@@ -25,14 +25,6 @@ func Read(ctx context.Context, block tfsdk.Config, getenv func(string) string) (
 	if diags.HasError() {
 		return nil, diags
 	}
-
-	if model.ConcisePlans.IsUnknown() {
-		// Validate accepts this, because terraform validate knows the value of no variable.
-		diags.AddAttributeError(path.Root("concise_plans"), "The option concise_plans is not known yet",
-			"This option decides what the plan shows, so it cannot depend on a resource that is not applied yet. "+
-				"Set it to true or false.")
-		return nil, diags
-	}
 	return model.settings(ctx, getenv), diags
 }
 

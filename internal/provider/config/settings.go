@@ -45,8 +45,6 @@ type Settings struct {
 	OnUnreachable string
 	// PlanDetails is one of the values of plan_details, or empty if that is known only at apply.
 	PlanDetails string
-	// ConcisePlans means that plans do not print the attributes "changes" and "summary".
-	ConcisePlans bool
 	// Quiet means that terminal_progress is false.
 	Quiet bool
 	// SkipChecks are the checks that plans leave out.

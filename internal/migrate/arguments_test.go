@@ -210,7 +210,7 @@ var referenceCases = []argumentCase{
 	{`helm_release.web.id`, `value = component.web.name }`, ""},
 	{`"${helm_release.web.namespace}/${helm_release.web["name"]}"`, `"${component.web.namespace}/${component.web.name}"`, ""},
 	{`[helm_release.web.chart, helm_release.web.repository]`,
-		`[component.web.source.helm_chart.name, component.web.source.helm_chart.repository]`, ""},
+		`[component.web.source.helm_chart.name, try(component.web.source.helm_chart.repository, null)]`, ""},
 	{`helm_release.web.version`, `value = component.web.artifact.revision }`, ""},
 	{`helm_release.web.values[0]`, `value = component.web.values[0] }`, ""},
 	{`helm_release.web.status`, `(contains(["Ready", "Applied"], component.web.status) ? "deployed" : lower(component.web.status))`,

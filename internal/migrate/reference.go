@@ -66,7 +66,7 @@ var counterparts = map[string]counterpart{
 	"name":                 {code: "@.name"},
 	"namespace":            {code: "@.namespace"},
 	"chart":                {code: "@.source.helm_chart.name"},
-	"repository":           {code: "@.source.helm_chart.repository"},
+	"repository":           {code: "try(@.source.helm_chart.repository, null)"},
 	"version":              {code: "@.artifact.revision"},
 	"values":               {code: "@.values"},
 	"repository_username":  {code: "@.repository_username"},

@@ -57,12 +57,8 @@ func ignoredByHandover(at string, node reflect.Value, inList bool) (found []stri
 				found = append(found, at+" has a custom type")
 			}
 		case "PlanModifiers":
-			for _, modifier := range value.Seq2() {
-				switch modifier.Interface().(type) {
-				case misplacedKey, mayHaveMisplaced: // They only act on values that no state has.
-				default:
-					found = append(found, at+" has a plan modifier")
-				}
+			if value.Len() > 0 {
+				found = append(found, at+" has a plan modifier")
 			}
 		case "NestedObject":
 			found = append(found, ignoredByHandover(at, value, true)...)

@@ -51,8 +51,8 @@ func inputsOf(model any, s schema.Schema) map[string]any {
 		if !complete {
 			continue
 		}
-		if _, isDynamic := value.(types.Dynamic); !isDynamic {
-			// A dynamic attribute, such as "values", keeps its nulls, because there a null removes a chart's default.
+		if name != "values" {
+			// "values" keeps its nulls, because there a null removes a chart's default.
 			content = withoutNulls(content)
 		}
 

@@ -22,7 +22,7 @@ func (m *componentModel) keepPinnedVersion(ctx context.Context, state *component
 	// If the user switches to another chart with the same version, its revision may be v1.2.3 instead of 1.2.3. So the
 	// source must be unchanged. The exception is a Helm release that is not taken over yet (Release). Helm does not
 	// record the source, so that of the state always differs.
-	if !m.Source.Equal(state.Source) && prior.Private.Release == nil {
+	if !m.hasSourceOf(state) && prior.Private.Release == nil {
 		return
 	}
 

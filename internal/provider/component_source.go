@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -18,22 +19,32 @@ type givenSource struct {
 	// files is where the files come from, unless blueprint names a blueprint in the cluster.
 	files     source.Source
 	blueprint *component.BlueprintRef
-	// skipCRDs and dependencyUpdate are the attributes of source.helm_chart.
-	skipCRDs         bool
-	dependencyUpdate bool
+}
+
+// typedSource returns the attribute "source" with the type of [SourceKeys]. [checkSource] has refused what does not fit.
+func (m renderModel) typedSource() types.Object {
+	typed, _ := values.Typed(context.Background(), path.Empty(), m.Source, sourceType())
+	object, _ := typed.(types.Object)
+	return object
+}
+
+// hasSourceOf reports whether a state has the same source, however both are written.
+func (m renderModel) hasSourceOf(state *componentModel) bool {
+	return m.typedSource().Equal(state.typedSource())
 }
 
 // source converts the attribute "source". It also returns the names of its parts that are known only at apply.
 // If there are any, the source cannot be loaded.
 func (m componentModel) source(ctx context.Context) (givenSource, []string) {
-	if m.Source.IsUnknown() {
+	typed := m.typedSource()
+	if typed.IsUnknown() {
 		return givenSource{}, []string{"source"}
 	}
-	model := values.ObjectAs[sourceModel](m.Source)
+	model := values.ObjectAs[sourceModel](typed)
 	if model == nil {
 		return givenSource{}, nil // A state from an import or a move has no source yet.
 	}
-	for _, child := range m.Source.Attributes() {
+	for _, child := range typed.Attributes() {
 		if child.IsUnknown() {
 			// An unknown child may turn out to be null, so not even the kind of source is known.
 			return givenSource{}, []string{"source"}
@@ -104,21 +115,16 @@ func filesSource(files types.Map) (source.Source, []string) {
 
 // given converts source.helm_chart, which has either the path of a local chart or a name.
 func (m helmChartModel) given(string) givenSource {
-	given := givenSource{
-		files:            source.HelmChart{Path: m.Path.ValueString()},
-		dependencyUpdate: m.DependencyUpdate.ValueBool(),
-		skipCRDs:         m.SkipCRDs.ValueBool(),
+	if local := m.Path.ValueString(); local != "" {
+		return givenSource{files: source.HelmChart{Path: local}}
 	}
-	if m.Path.ValueString() == "" {
-		// As in Helm, the name can lead to a chart in a repository, to an archive, or to a local folder.
-		given.files = source.ChartReference{
-			Repository: m.Repository.ValueString(),
-			Name:       m.Name.ValueString(),
-			Version:    m.Version.ValueString(),
-			Verify:     verifyOf(m.Verify),
-		}.Source()
-	}
-	return given
+	// As in Helm, the name can lead to a chart in a repository, to an archive, or to a local folder.
+	return givenSource{files: source.ChartReference{
+		Repository: m.Repository.ValueString(),
+		Name:       m.Name.ValueString(),
+		Version:    m.Version.ValueString(),
+		Verify:     verifyOf(m.Verify),
+	}.Source()}
 }
 
 func (m httpModel) given(string) givenSource {

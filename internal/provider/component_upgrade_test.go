@@ -98,3 +98,17 @@ func TestDamagedStateIsRefusedWithoutItsContent(t *testing.T) {
 		}
 	}
 }
+
+// The maps stay maps, because Terraform has noted their sensitive entries by key.
+func TestSourceOfVersion1(t *testing.T) {
+	for stored, want := range map[string]string{
+		`{"source":null}`: `{"source":null}`,
+		`{"source":{"files":{"a":"b"},"git":null}}`: `{"source":{"type":["object",{"files":["map","string"]}],"value":{"files":{"a":"b"}}}}`,
+		`{"skip_crds":false,"source":{"helm_chart":{"path":"a","skip_crds":true}}}`: `{"skip_crds":true,` +
+			`"source":{"type":["object",{"helm_chart":["object",{"path":"string"}]}],"value":{"helm_chart":{"path":"a"}}}}`,
+	} {
+		if have, err := migrateState([]byte(stored), 1); err != nil || string(have) != want {
+			t.Errorf("%s became %s, %v", stored, have, err)
+		}
+	}
+}

@@ -35,7 +35,7 @@ func TestSpellingsOfAPolicy(t *testing.T) {
 func TestNoURLIsQuoted(t *testing.T) {
 	for kind, name := range map[string]string{"helm_chart": "repository", "http": "url", "oci": "url", "git": "url", "bucket": "endpoint"} {
 		t.Run(kind, func(t *testing.T) {
-			attribute := sourceAttribute().(schema.SingleNestedAttribute).Attributes[kind].(schema.SingleNestedAttribute).Attributes[name].(schema.StringAttribute)
+			attribute := SourceKeys().Attributes[kind].(schema.SingleNestedAttribute).Attributes[name].(schema.StringAttribute)
 			var resp validator.StringResponse
 			for _, check := range attribute.Validators {
 				check.ValidateString(t.Context(),

@@ -1,5 +1,6 @@
 // Command actionschemas adds the actions and list resources of the provider to the output of "terraform providers
-// schema -json". OpenTofu and Terraform before 1.14 omit them, but the docs must not depend on the CLI.
+// schema -json". OpenTofu and Terraform before 1.14 omit them, but the docs must not depend on the CLI. It also adds
+// the keys of the attribute source, which Terraform only knows as dynamic.
 //
 //	actionschemas < schema.json > complete.json
 package main
@@ -11,6 +12,7 @@ import (
 	"os"
 
 	tfjson "github.com/hashicorp/terraform-json"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
 	"github.com/kubewave/terraform-provider-component/internal/provider"
@@ -24,7 +26,6 @@ func main() {
 }
 
 func run(ctx context.Context) error {
-	// Only the actions and list resources are replaced, so the rest stays as the CLI has written it.
 	var schemas struct {
 		Version   string                                `json:"format_version"`
 		Providers map[string]map[string]json.RawMessage `json:"provider_schemas"`
@@ -61,8 +62,39 @@ func run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		for kind, name := range map[string]string{"resource_schemas": "component", "data_source_schemas": "component_render"} {
+			var all map[string]tfjson.Schema
+			if err := json.Unmarshal(parts[kind], &all); err != nil {
+				return err
+			}
+			all[name].Block.Attributes["source"] = attributeOf(ctx, provider.SourceKeys())
+			if parts[kind], err = json.Marshal(all); err != nil {
+				return err
+			}
+		}
 	}
 	return json.NewEncoder(os.Stdout).Encode(schemas)
+}
+
+// attributeOf converts a part of [provider.SourceKeys].
+func attributeOf(ctx context.Context, a schema.Attribute) *tfjson.SchemaAttribute {
+	converted := &tfjson.SchemaAttribute{
+		Description: a.GetMarkdownDescription(), DescriptionKind: tfjson.SchemaDescriptionKindMarkdown,
+		Required: a.IsRequired(), Optional: a.IsOptional(),
+	}
+	nested, isNested := a.(schema.SingleNestedAttribute)
+	if !isNested {
+		kind, _ := json.Marshal(a.GetType().TerraformType(ctx)) // Both libraries write types in the same JSON.
+		_ = json.Unmarshal(kind, &converted.AttributeType)
+		return converted
+	}
+
+	children := map[string]*tfjson.SchemaAttribute{}
+	for name, child := range nested.Attributes {
+		children[name] = attributeOf(ctx, child)
+	}
+	converted.AttributeNestedType = &tfjson.SchemaNestedAttributeType{NestingMode: tfjson.SchemaNestingModeSingle, Attributes: children}
+	return converted
 }
 
 // blockOf converts a block without nested blocks and attributes.

@@ -1,6 +1,6 @@
 // Command reference groups the arguments on a page that tfplugindocs has written. It replaces each comment
 // "<!-- arguments: NAME… -->" with the entries of these arguments, and removes the alphabetical lists. It fails
-// unless each argument is in exactly one group. It also leaves out the keys that only catch mistakes.
+// unless each argument is in exactly one group.
 //
 //	reference < PAGE > GROUPED-PAGE
 package main
@@ -25,8 +25,6 @@ const (
 var (
 	group = regexp.MustCompile(`<!-- arguments:([^>]*)-->`)
 	entry = regexp.MustCompile("^- `(\\w+)` \\(")
-	// misplaced matches the entries of keys that the schema declares only to warn about them.
-	misplaced = regexp.MustCompile("(?m)^- `\\w+` \\(Dynamic\\) Has no effect\\. .*\n")
 )
 
 func main() {
@@ -75,7 +73,7 @@ func grouped(page string) (string, error) {
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		problems = append(problems, fmt.Errorf("the argument %s has no group: add it to one in the page's template", name))
 	}
-	return before + listsEnd + misplaced.ReplaceAllString(after, ""), errors.Join(problems...)
+	return before + listsEnd + after, errors.Join(problems...)
 }
 
 // entriesOf returns the lines of the alphabetical lists by the names of their arguments.

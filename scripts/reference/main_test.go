@@ -27,7 +27,6 @@ const schema = listsStart + `## Schema
 
 ### Nested Schema for 'source'
 
-- 'path' (Dynamic) Has no effect. Set it elsewhere.
 - 'version' (String) Version. Has no effect. On a folder, that is.
 `
 

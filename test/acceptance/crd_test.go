@@ -93,7 +93,8 @@ resource "component" "web" {
   name       = "web"
   namespace  = "NAMESPACE"
   depends_on = [component.c]
-  source     = { helm_chart = { path = "./chart", skip_crds = true } }
+  source     = { helm_chart = { path = "./chart" } }
+  skip_crds  = true
 }
 `)
 	s.apply()

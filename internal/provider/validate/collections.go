@@ -53,8 +53,18 @@ func OneChild(what string, among ...string) validator.Object {
 		case len(set) > 1:
 			diags.AddAttributeError(at, "More than one "+subject, rule+strings.Join(set, ", ")+".")
 		case len(set) == 0 && !hasUnknown:
-			diags.AddAttributeError(at, "No "+subject,
-				rule+"none. Terraform ignores unknown keys, so check the spelling.")
+			diags.AddAttributeError(at, "No "+subject, rule+"none.")
+		}
+	})
+}
+
+// Excludes accepts an object that sets none of some texts together with the text name.
+func Excludes(name string, others ...string) validator.Object {
+	description := name + " excludes " + strings.Join(others, " and ") + "."
+	return Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
+		children := value.Attributes()
+		if isSet(children[name]) && slices.ContainsFunc(others, func(other string) bool { return isSet(children[other]) }) {
+			diags.AddAttributeError(at, wording.InvalidTitle(at), description)
 		}
 	})
 }

@@ -16,6 +16,9 @@ type Attributes map[string]any
 // Raw makes a value of a type from a plain one.
 func Raw(t *testing.T, kind tftypes.Type, value any) tftypes.Value {
 	t.Helper()
+	if kind.Is(tftypes.DynamicPseudoType) {
+		kind = typeOf(value)
+	}
 	switch value := value.(type) {
 	case nil:
 		return tftypes.NewValue(kind, nil)
@@ -48,6 +51,23 @@ func Raw(t *testing.T, kind tftypes.Type, value any) tftypes.Value {
 	default:
 		return tftypes.NewValue(kind, value)
 	}
+}
+
+// typeOf returns the type of a value for a dynamic attribute.
+func typeOf(value any) tftypes.Type {
+	switch value := value.(type) {
+	case Attributes:
+		kinds := map[string]tftypes.Type{}
+		for name, child := range value {
+			kinds[name] = typeOf(child)
+		}
+		return tftypes.Object{AttributeTypes: kinds}
+	case map[string]any:
+		return tftypes.Map{ElementType: tftypes.String}
+	case string:
+		return tftypes.String
+	}
+	return tftypes.DynamicPseudoType
 }
 
 // elementType returns the type of the elements of a list or a set.

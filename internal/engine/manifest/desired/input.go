@@ -42,10 +42,9 @@ func (r *Renderer) encryptedInput(
 
 	input := spec.Input{
 		Files: spec.Files{
-			FS:       artifact.FS,
-			Inline:   artifact.Inline,
-			Attached: artifact.Attached,
-			Chart:    artifact.Chart,
+			FS:     artifact.FS,
+			Inline: artifact.Inline,
+			Chart:  artifact.Chart,
 			// File is set if the source is a single file instead of a directory.
 			Path: cmp.Or(artifact.File, c.Path),
 		},

@@ -134,7 +134,7 @@ func (s *survey) visitFolder(folder string) {
 	s.checkEnvFiles(folder, &k)
 	s.findEncrypted(folder, &k)
 	// A kustomization file that the provider has generated leaves out manifests such as a.json.
-	s.notes = append(s.notes, plain.NotesOnUnlisted(s.in, s.src, file)...)
+	s.notes = append(s.notes, plain.NotesOnUnlisted(s.src, file)...)
 	if len(k.HelmCharts) > 0 {
 		if err := s.inflate(folder, file); err != nil {
 			s.refuse(file, fmt.Errorf("helmCharts: %w", err))

@@ -29,6 +29,14 @@ func explainStrayFile(src tree.Tree, text []byte, err error) error {
 	return errors.Join(problems...)
 }
 
+// adviceIfStray returns a sentence for a file that may be no manifest. It is empty if the user has named the file.
+func adviceIfStray(src tree.Tree) string {
+	if src.File != "" {
+		return ""
+	}
+	return " If this file is not a manifest, " + howToLeaveOut(src)
+}
+
 // howToLeaveOut returns the advice that works for a source.
 func howToLeaveOut(src tree.Tree) string {
 	switch {

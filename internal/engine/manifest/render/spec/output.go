@@ -38,8 +38,6 @@ type Output struct {
 	Notes []string
 	// Unused are notes about files that look like manifests, but are not deployed.
 	Unused []string
-	// Unread are the files whose objects may be missing from Manifests by mistake.
-	Unread []UnreadFile
 	// UnusedValues are the keys of [Helm.Examine] that have no effect, in the order of their paths.
 	UnusedValues []UnusedValue
 	// Evaluation is the result of [Input.Early]; nil if it is of no use.

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"path"
 	"regexp"
 
@@ -70,31 +69,36 @@ func formatOf(name string) *format {
 }
 
 // recognise returns the format of an encrypted file; nil if the file is not encrypted. It returns an error if the
-// file is damaged, or if its name stands for binary data although it is encrypted in another format.
-// SOPS could not read such a file, and its encrypted text would reach the cluster.
+// file is damaged. If the name has none of the known extensions, as in config.env.encrypted, the content decides.
 func recognise(name string, text []byte) (*format, error) {
 	if !mayBeEncrypted(text) {
 		return nil, nil
 	}
 
 	byName := formatOf(name)
-	if found, err := byName.encrypted(text); found || err != nil {
+	found, err := byName.encrypted(text)
+	switch {
+	case found && err == nil && byName == binaryFormat && !wrapsBinary(text):
+		return jsonFormat, nil
+	case found, err != nil:
 		return byName, err
-	}
-
-	// A name such as secret.yaml.enc stands for binary data, although the file may have been encrypted as YAML.
-	// Files with a known extension are taken for what their name says.
-	if byName != binaryFormat {
+	case byName != binaryFormat:
 		return nil, nil
 	}
 	for _, other := range []*format{yamlFormat, dotenvFormat, iniFormat} {
 		if found, err := other.encrypted(text); found && err == nil {
-			return nil, fmt.Errorf("the file is encrypted with SOPS as %s, but its extension %q stands for %s. "+
-				"Use the extension of its format (.yaml, .json, .env, .ini), or encrypt it as %[3]s",
-				other.name, path.Ext(name), byName.name)
+			return other, nil
 		}
 	}
 	return nil, nil
+}
+
+// wrapsBinary reports whether an encrypted JSON object has only what SOPS writes for binary data.
+func wrapsBinary(text []byte) bool {
+	var content map[string]any
+	_ = json.Unmarshal(text, &content) // It is known to be an object.
+	_, isText := content["data"].(string)
+	return isText && len(content) == 2
 }
 
 // mayBeEncrypted looks for words that every encrypted file contains, so that other files are not

@@ -8,15 +8,6 @@ func isEncrypted(values map[string]any) bool {
 	return jsonvalue.At(values, "sops", "mac") != nil || jsonvalue.At(values, "sops", "lastmodified") != nil
 }
 
-// SOPSMetadata returns the part of the values that SOPS has added to an encrypted file; nil if there is none. Only
-// values_files are decrypted, so such a file has reached the values as ciphertext. in may be nil.
-func (in *Set) SOPSMetadata() map[string]any {
-	if in == nil || !isEncrypted(in.Values) {
-		return nil
-	}
-	return map[string]any{"sops": in.Values["sops"]}
-}
-
 // decryptedLayers returns the layers of a values file that SOPS has encrypted, perhaps only in parts. values is the
 // decrypted content, and stored the content as the source has it.
 func decryptedLayers(values, stored map[string]any) []layer {

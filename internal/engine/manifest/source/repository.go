@@ -178,12 +178,14 @@ func (c RepositoryChart) resolveInIndex(ctx context.Context) (version, digest st
 		return "", "", err
 	}
 
-	// An index can point into an OCI registry, whose own block may require signatures. An invalid URL is reported
-	// by the download.
-	if at, _ := c.urlOf(entry); strings.HasPrefix(at, ociScheme) {
-		if err := c.Access.checkSignaturePolicy(tagOrDigest.ReplaceAllString(at, ""), c.Verify); err != nil {
-			return "", "", err
-		}
+	// An index can point to another server, whose own block may require signatures. An invalid URL is reported by the
+	// download.
+	at, _ := c.urlOf(entry)
+	if strings.HasPrefix(at, ociScheme) {
+		at = tagOrDigest.ReplaceAllString(at, "")
+	}
+	if err := c.Access.checkSignaturePolicy(at, c.Verify); err != nil {
+		return "", "", err
 	}
 
 	if entry.Digest != "" {

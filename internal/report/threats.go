@@ -20,7 +20,6 @@ var RankedWarnings = []RankedWarning{
 	{"has been deleted", threat.LostVolume, regexp.MustCompile(`^\d+ PVCs? of component .* been deleted$`)},
 	{"no longer mount", threat.LostVolume, regexp.MustCompile(`no longer mount (\d+|their) PVCs?$`)},
 	{"does not adopt the moved object", threat.LostVolume, regexp.MustCompile(`does not adopt the moved object$`)},
-	{"will lose the generated password", threat.LostVolume, regexp.MustCompile(`will lose the generated passwords? in \d+ Secrets?$`)},
 	{"will be deleted with their data", threat.Deletion, regexp.MustCompile(`will be deleted with (its|their) data$`)},
 	{"may be deleted with their data", threat.PossibleDeletion, regexp.MustCompile(`may be deleted with (its|their) data$`)},
 	{"may lose data", threat.PossibleDeletion, regexp.MustCompile(`may lose data$`)},

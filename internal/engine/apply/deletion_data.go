@@ -23,6 +23,8 @@ type DeletionPlan struct {
 	NamedLosses loss.NamedLosses `json:"named,omitempty"`
 	// Late is the part of NamedLosses that is newer than the last refresh.
 	Late loss.NamedLosses `json:"late,omitempty"`
+	// Passwords are the keys of the Secrets that stay together with data.
+	Passwords []string `json:"passwords,omitempty"`
 	// Policy is [record.Prior.DeletePolicy]: the state's delete_policy, which can be newer than the inventory.
 	Policy component.DeletePolicy `json:"policy,omitempty"`
 }
@@ -70,7 +72,12 @@ func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObject
 
 	passwords := d.passwordSecretsToKeep(live)
 	for _, removal := range removals {
-		if !removal.Orphan && slices.Contains(passwords, removal.Item.ID) {
+		switch {
+		case removal.Orphan:
+			// It stays anyway.
+		case d.Approved != nil && slices.Contains(d.Approved.Passwords, removal.Item.Key):
+			d.toKeep = append(d.toKeep, removal.Item.ID) // The plan has said so.
+		case slices.Contains(passwords, removal.Item.ID):
 			d.toKeep = append(d.toKeep, removal.Item.ID)
 			lines = append(lines, removal.Item.Key+"   may contain a generated password for the data")
 		}

@@ -12,6 +12,7 @@ import (
 var (
 	PVCType            = namespaced(corev1.SchemeGroupVersion, "PersistentVolumeClaim", "persistentvolumeclaims")
 	EventType          = namespaced(corev1.SchemeGroupVersion, "Event", "events")
+	JobType            = namespaced(schema.GroupVersion{Group: "batch", Version: "v1"}, "Job", "jobs")
 	LeaseType          = namespaced(coordinationv1.SchemeGroupVersion, "Lease", "leases")
 	PodType            = namespaced(corev1.SchemeGroupVersion, "Pod", "pods")
 	ServiceType        = namespaced(corev1.SchemeGroupVersion, "Service", "services")

@@ -45,6 +45,22 @@ func NeededByPods(obj *unstructured.Unstructured) []ID {
 	return ids
 }
 
+// PodsRequire reports whether [NeededByPods] has an object of this kind and name, and not only as an optional one.
+func PodsRequire(obj *unstructured.Unstructured, needed ID) bool {
+	required := 0
+	for _, id := range NeededByPods(obj) {
+		if id.Kind == needed.Kind && id.Name == needed.Name {
+			required++
+		}
+	}
+	for _, read := range ConfigReadByPods(obj) {
+		if read.Optional && read.Kind == needed.Kind && read.Name == needed.Name {
+			required--
+		}
+	}
+	return required > 0
+}
+
 // ConfigReadByPods is [ConfigReadBy] for a Pod, or for the pod template of a workload.
 func ConfigReadByPods(obj *unstructured.Unstructured) []ConfigRead {
 	return ConfigReadBy(podSpecOf(obj))

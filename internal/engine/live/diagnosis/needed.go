@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Needed are objects that pods need, each with the name of one such pod.
@@ -37,6 +38,12 @@ func FindNeededByPods(
 	var failures []error
 	for _, namespace := range slices.Sorted(maps.Keys(namespaces)) {
 		pods, err := s.ProviderCluster().List(ctx, cluster.PodType, namespace, "")
+		// A Job has no pod between two tries, or while it is queued. It starts the next one from its own template.
+		jobs, jobsErr := s.ProviderCluster().List(ctx, cluster.JobType, namespace, "")
+		if cluster.ReasonOf(jobsErr) != cluster.Forbidden {
+			failures = append(failures, jobsErr)
+		}
+		pods = append(slices.DeleteFunc(jobs, jobHasEnded), pods...)
 		pods = slices.DeleteFunc(pods, func(pod unstructured.Unstructured) bool { return len(needsOf(&pod, asked)) == 0 })
 
 		descendants := &Descendants{parents: map[types.UID][]types.UID{}}
@@ -74,6 +81,15 @@ func (f *Descendants) neededBy(
 		}
 	}
 	return needed
+}
+
+// jobHasEnded reports whether a Job is complete or has failed.
+func jobHasEnded(job unstructured.Unstructured) (ended bool) {
+	conditions, _, _ := unstructured.NestedFieldNoCopy(job.Object, "status", "conditions")
+	jsonvalue.EachMap(conditions, func(condition map[string]any) {
+		ended = ended || condition["status"] == "True" && (condition["type"] == "Complete" || condition["type"] == "Failed")
+	})
+	return ended
 }
 
 // needsOf returns the asked objects that a pod names. A pod that has ended or is terminating starts no

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,6 +34,7 @@ func (f *findings) findDeletedWithOwners(ctx context.Context, namedLosses loss.N
 	for _, unwanted := range f.unwanted.deleted {
 		deleted.add(unwanted.Live)
 	}
+	pruned := maps.Clone(deleted)
 	for _, change := range f.changeSet.Changes {
 		if deletesDependents(change) {
 			deleted.add(change.Live)
@@ -48,7 +50,9 @@ func (f *findings) findDeletedWithOwners(ctx context.Context, namedLosses loss.N
 		if err != nil {
 			f.problems = append(f.problems, err)
 		}
-		if owner != nil {
+		if owner != nil && pruned[owner.GetUID()] != nil && !loss.IsData(change.ID.GroupKind()) {
+			f.outliveOwners = append(f.outliveOwners, change)
+		} else if owner != nil {
 			f.notices = append(f.notices, notice.DeletedWithOwner(change.ID, object.IDOf(owner)))
 		}
 	}

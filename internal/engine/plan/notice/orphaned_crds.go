@@ -30,9 +30,8 @@ func orphanedObjects(removals []*record.Removal, reasons map[string]string) (not
 	for _, removal := range removals {
 		if reason, stays := reasons[removal.Item.Key]; stays {
 			n := noticeAbout(topicStays, removal.Item.Key, reason)
-			// A CRD that stays because of its data keeps a line of its own.
 			group := definedGroup(removal.Item.ID)
-			if !mixed[group] && !removal.KeepsData {
+			if !mixed[group] {
 				n.group = group
 			}
 			notices = append(notices, n)
@@ -50,8 +49,7 @@ func definedGroup(id object.ID) (group string) {
 }
 
 // sumUpOrphanedCRDs counts the CRDs that stay for the same reason. A line for each would push the lost data of a
-// destroy off the screen. The count takes the place of its first CRD, and is not appended. The last notice can end with
-// the advice of [lostPasswords], which must stay last.
+// destroy off the screen. The count takes the place of its first CRD.
 func sumUpOrphanedCRDs(notices []Notice) (all, _ []Notice) {
 	groups := map[string][]string{}
 	summed := map[string]bool{}

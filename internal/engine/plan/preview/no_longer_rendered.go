@@ -95,7 +95,7 @@ func (d *describer) losesCascadeRoot(id object.ID) bool {
 // count, because hooks are normally not pruned.
 func (d *describer) isDeletedByPrune(item record.Item) bool {
 	moves := d.priorOrEmpty().Private.MovesTo[item.Key] != ""
-	return !item.Hook && !moves && !d.isDesired(item.Key) && !record.RemovalOnPrune(item).Orphan
+	return !item.Hook && !moves && !d.isDesired(item.Key) && !PruneOf(d.Baseline.Prior, item, "").Orphan
 }
 
 // containsKey reports whether one of the items has a key.

@@ -8,51 +8,75 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// VolumePassword is a Secret that may have the password for the data on the volumes of a workload.
-type VolumePassword struct{ Secret, Workload *record.Removal }
-
-// VolumePasswords returns the Secrets that removals delete, although a workload among them needs the Secret and leaves
-// a PVC in the cluster. losses are those of the removals. A Secret appears once for each such workload.
-func VolumePasswords(prior *record.Prior, removals []*record.Removal, losses Losses) (found []VolumePassword) {
+// PasswordsOfData returns the Secrets that removals would delete, although they may have the password for data that
+// stays: the reason, by key. losses are those of the removals. A database reads its password only when it initialises
+// its volume, so the data is useless without it.
+//
+// A plan must name what stays, and cannot search the live Secrets for generated values. So a Secret counts if the user
+// of such data needs it, and if its type allows for a password.
+func PasswordsOfData(prior *record.Prior, removals []*record.Removal, losses Losses) map[string]string {
+	private := prior.Private.Items()
 	deleted := map[object.ID]bool{}
-	var secrets []*record.Removal
+	var secrets []record.Item
 	for _, removal := range removals {
-		deleted[removal.Item.ID] = !removal.Orphan
-		isDeletedSecret := removal.Item.ID.GroupKind() == object.SecretKind && !removal.Orphan
-		if isDeletedSecret && mayOpenVolume(prior.Objects[removal.Item.Key]) {
-			secrets = append(secrets, removal)
+		item := removal.Item
+		deleted[item.ID] = !removal.Orphan
+		exists := prior.Objects[item.Key] != "" && !private[item.Key].Absent
+		// The Secret's own delete policy may ask for the deletion.
+		isDeletedByDefault := item.ID.GroupKind() == object.SecretKind && !removal.Orphan && !item.DeleteExplicit
+		if isDeletedByDefault && exists && mayOpenVolume(prior.Objects[item.Key]) {
+			secrets = append(secrets, item)
 		}
 	}
 
+	reasons := map[string]string{}
 	lost := losses.NamedLosses()
-	for _, workload := range removals {
-		item := workload.Item
-		stateJSON := cmp.Or(prior.Objects[item.Key], item.Planned)
-		if !leavesPVC(prior, workload, loss.MountsIn(item.ID, stateJSON), deleted, lost) {
-			continue
-		}
-
-		content, _ := object.DecodeCanonical(stateJSON) // The mounts have come from this text.
-		needed := object.NeededByPods(&unstructured.Unstructured{Object: content})
-		for _, secret := range secrets {
-			// The text in the state can lack the namespace, and a masked name can be that of any Secret.
-			isNeeded := slices.ContainsFunc(needed, func(id object.ID) bool {
-				return id.GroupKind() == object.SecretKind && (id.Name == secret.Item.ID.Name || diff.IsHidden(id.Name))
-			})
-			if isNeeded && secret.Item.ID.Namespace == item.ID.Namespace {
-				found = append(found, VolumePassword{Secret: secret, Workload: workload})
+	for _, user := range removals {
+		for _, name := range secretsBehindData(prior, user, deleted, lost) {
+			for _, secret := range secrets {
+				// A masked name can be that of any Secret.
+				if (name == secret.ID.Name || diff.IsHidden(name)) && secret.ID.Namespace == user.Item.ID.Namespace {
+					reasons[secret.Key] = cmp.Or(reasons[secret.Key], "it may have the password for the volumes of "+user.Item.Key)
+				}
 			}
 		}
 	}
-	return found
+	return reasons
+}
+
+// secretsBehindData returns the names of the Secrets that an object needs, if it leaves data in the cluster.
+func secretsBehindData(
+	prior *record.Prior, user *record.Removal, deleted map[object.ID]bool, lost loss.NamedLosses,
+) (names []string) {
+	item := user.Item
+	stateJSON := cmp.Or(prior.Objects[item.Key], item.Planned)
+	live := SnapshotOf(prior, item.Key, item.ID)
+
+	switch {
+	case deleted[object.ID{Kind: object.NamespaceKind.Kind, Name: item.ID.Namespace}], item.ID.Kind == "CronJob":
+		// Nothing stays in a deleted Namespace. A CronJob, such as a backup, only visits the volume of another workload.
+	case user.Orphan && live.OwnsPVCs():
+		// Any text of a custom resource can name a Secret.
+		content, _ := object.DecodeCanonical(stateJSON)
+		for _, text := range jsonvalue.Texts(content) {
+			names = append(names, text)
+		}
+	case leavesPVC(live, loss.MountsIn(item.ID, stateJSON), deleted, lost):
+		content, _ := object.DecodeCanonical(stateJSON) // The mounts have come from this text.
+		for _, id := range object.NeededByPods(&unstructured.Unstructured{Object: content}) {
+			if id.GroupKind() == object.SecretKind {
+				names = append(names, id.Name)
+			}
+		}
+	}
+	return names
 }
 
 // mayOpenVolume reports whether a Secret, given as state JSON, may have the password for some data. A certificate or
@@ -69,69 +93,68 @@ func mayOpenVolume(stateJSON string) bool {
 }
 
 // leavesPVC reports whether one of the PVCs that a workload fills outlasts its removal.
-func leavesPVC(
-	prior *record.Prior, workload *record.Removal, mounts loss.Mounts, deleted map[object.ID]bool, lost loss.NamedLosses,
-) bool {
-	item := workload.Item
-	if deleted[object.ID{Kind: object.NamespaceKind.Kind, Name: item.ID.Namespace}] {
-		return false
-	}
-
+func leavesPVC(workload loss.Snapshot, mounts loss.Mounts, deleted map[object.ID]bool, lost loss.NamedLosses) bool {
 	stays := func(pvc loss.Data) bool { return !deleted[pvc.ID] && !lost.Has(pvc) }
 	return slices.ContainsFunc(mounts, func(mount loss.Mount) bool {
 		if !mount.IsTemplate() {
 			// A workload that only reads the volume of another one has put no password on it.
 			return !mount.ReadOnly && stays(loss.Data{ID: mount.PVC})
 		}
-		// Even with whenDeleted: Delete, a PVC stays if it is marked to keep, or if its replica is long gone.
-		live := SnapshotOf(prior, item.Key, item.ID)
-		return !live.Rules.DeletesPVCs() || slices.ContainsFunc(live.AllPVCs(), stays)
+		// Even with whenDeleted: Delete, a PVC stays in a prune, if it is marked to keep, or if its replica is long gone.
+		return !workload.Rules.DeletesPVCs() || slices.ContainsFunc(workload.AllPVCs(), stays)
 	})
 }
 
-// KeptPasswords returns the Secrets that a prune leaves in the cluster together with volumes: the reason, by key.
-// A database reads its password only when it initialises its volume, so a revert needs both.
-//
-// Unlike a rollback or a replacement, a prune cannot search the live Secrets for generated values, because its plan
-// must name what stays. So it keeps all Secrets that the workload needs, and whose type allows for a password.
+// KeptPasswords is [PasswordsOfData] for a prune.
 func (p Preview) KeptPasswords() map[string]string {
-	if p.Baseline.IsCreate() || !p.mayHaveGeneratedSecrets() {
+	rec := cmp.Or(p.Baseline.Initial, p.Baseline.Record)
+	if p.Baseline.IsCreate() || !MayHaveGeneratedSecrets(p.Baseline.Prior, rec) {
 		return nil
 	}
 
 	prior := p.Baseline.Prior
-	private := prior.Private.Items()
-	removals := p.removalsOfPrune()
-	reasons := map[string]string{}
-	for _, password := range VolumePasswords(prior, removals, RemovalLosses(prior, removals, false)) {
-		secret := password.Secret.Item
-		workload := password.Workload.Item
+	removals, staying := p.removalsOfPrune()
+	losses := RemovalLosses(prior, removals, false)
+	reasons := PasswordsOfData(prior, slices.Concat(removals, staying), losses)
+	if len(reasons) > 0 && p.rendersAllGenerated(rec) {
+		// No generated value leaves, so a workload that stays has only given up a Secret such as the key of a vendor.
+		reasons = PasswordsOfData(prior, removals, losses)
+	}
 
-		// A CronJob, such as a backup, only visits the volume of another workload.
-		ownsData := workload.ID.Kind != "CronJob"
-		exists := prior.Objects[secret.Key] != "" && !private[secret.Key].Absent
-		// The user may ask for the deletion, with the Secret's own delete policy or with the reconcile policy absent.
-		isUnwanted := secret.DeleteExplicit ||
-			slices.ContainsFunc(p.Desired.Rendered.Unwanted, func(want *component.Want) bool { return want.Key == secret.Key })
-		if ownsData && exists && !isUnwanted {
-			reasons[secret.Key] = cmp.Or(reasons[secret.Key], "it may have the password for the volumes of "+workload.Key)
-		}
+	// With the reconcile policy absent, the user asks for the deletion.
+	for _, want := range p.Desired.Rendered.Unwanted {
+		delete(reasons, want.Key)
 	}
 	return reasons
 }
 
-// mayHaveGeneratedSecrets reports whether templates may have generated a password before this apply.
-func (p Preview) mayHaveGeneratedSecrets() bool {
-	rec := cmp.Or(p.Baseline.Initial, p.Baseline.Record)
+// MayHaveGeneratedSecrets reports whether templates may have generated a password for a component. rec may be nil.
+func MayHaveGeneratedSecrets(prior *record.Prior, rec *record.Record) bool {
 	// Neither a lost record nor a Helm release tells which values were generated.
-	if p.Baseline.Prior.Private.Lost || !record.KeepsGenerated(rec) || record.TakingOver(rec) {
+	if prior.Private.Lost || !record.KeepsGenerated(rec) || record.TakingOver(rec) {
 		return true
 	}
 	return len(generated.WithoutTimes(rec.Generated)) > 0
 }
 
-// removalsOfPrune returns what happens to the objects that leave the manifests, before any password is kept.
-func (p Preview) removalsOfPrune() (removals []*record.Removal) {
+// rendersAllGenerated reports whether the manifests are known to contain each generated value of a record.
+func (p Preview) rendersAllGenerated(rec *record.Record) bool {
+	if !record.KeepsGenerated(rec) {
+		return false
+	}
+
+	missing := generated.WithoutTimes(rec.Generated)
+	for _, want := range p.Desired.Rendered.Wants {
+		for _, id := range generated.ContainedIn(missing, want.Object) {
+			delete(missing, id)
+		}
+	}
+	return len(missing) == 0
+}
+
+// removalsOfPrune returns what happens to the objects that leave the manifests, before any password is kept. staying
+// has the objects that remain in them, as if they were orphaned.
+func (p Preview) removalsOfPrune() (removals, staying []*record.Removal) {
 	prior := p.Baseline.Prior
 	wanted := map[string]bool{}
 	for _, want := range p.Desired.Rendered.Wants {
@@ -141,17 +164,21 @@ func (p Preview) removalsOfPrune() (removals []*record.Removal) {
 	for _, item := range p.Baseline.Inventory() {
 		applied[item.Key] = item.Planned
 	}
-	used := p.usedByManifests()
+	awaited := p.awaitedOnly()
 
 	for _, item := range prior.Items() {
-		if wanted[item.Key] || item.OwnedByOthers || isUnprunedHook(item, prior.Private) {
+		if item.OwnedByOthers || isUnprunedHook(item, prior.Private) {
 			continue
 		}
 		// The state has no text of a workload that somebody has deleted already, but its PVCs may still exist.
 		item.Planned = applied[item.Key]
+		if wanted[item.Key] {
+			staying = append(staying, &record.Removal{Item: item, Orphan: true})
+			continue
+		}
 
-		removal := record.RemovalOnPrune(decide.UnderPolicy(item, p.Component.Defaults.Delete))
-		if why := used[item.Key]; why != "" {
+		removal := PruneOf(prior, item, p.Component.Defaults.Delete)
+		if why := awaited[item.Key]; why != "" {
 			removal.Stays(why)
 		}
 		if successor := prior.Private.MovesTo[item.Key]; successor != "" {
@@ -159,5 +186,5 @@ func (p Preview) removalsOfPrune() (removals []*record.Removal) {
 		}
 		removals = append(removals, removal)
 	}
-	return removals
+	return removals, staying
 }

@@ -28,10 +28,6 @@ func (l *Ledger) AcceptEdit(
 		// The object is in a later wave, or no apply would reset its edits.
 		return nil, nil
 	}
-	if !drift.HasEditedValues(l.access, change.Object, after, change.Ignored) {
-		// Nothing would hold back the reapply interval, which resets an accepted edit without a line in the plan.
-		return nil, nil
-	}
 
 	planned, err := item.Sent()
 	if err != nil {

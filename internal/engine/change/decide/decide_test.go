@@ -38,17 +38,16 @@ func lines(text string) string {
 	return out.String()
 }
 
-// unchanged is an object of ours that is as it was applied an hour ago.
+// unchanged is an object of ours that is as it was applied.
 func unchanged() Situation {
-	now := time.Date(2026, 1, 2, 12, 0, 0, 0, time.UTC)
 	return Situation{
 		Ownership: component.Ours,
 		Policies: component.Policies{
 			Adoption: component.AdoptIfUnowned, Reconcile: component.ReconcileOnObjectChange, Update: component.UpdateSSAOverride,
 			Delete: component.DeleteDelete, ReapplyInterval: 2 * time.Hour,
 		},
-		Digest: "d1", LiveDigest: "d1", Now: now,
-		Recorded: &record.Item{Digest: "d1", Phase: record.ItemReady, LastApplied: now.Add(-time.Hour)},
+		Digest: "d1", LiveDigest: "d1",
+		Recorded: &record.Item{Digest: "d1", Phase: record.ItemReady, LastApplied: time.Now()},
 	}
 }
 
@@ -83,11 +82,15 @@ var occasions = []struct {
 	{"digest on the object is another", func(s *Situation) { s.LiveDigest = "somebody's" }},
 	{"drifted", func(s *Situation) { s.Drifted = true }},
 	{componentChanged, func(*Situation) {}},
-	{"older than its reapply interval", func(s *Situation) { s.Recorded.LastApplied = s.Now.Add(-3 * time.Hour) }},
+	{"older than its reapply interval", outlastInterval},
 	{"not in the record", func(s *Situation) { s.Recorded = nil }},
 }
 
 const componentChanged = "component changed"
+
+func outlastInterval(s *Situation) {
+	s.Recorded.LastApplied = s.Recorded.LastApplied.Add(-2 * s.Policies.ReapplyInterval)
+}
 
 // withComponent makes digests of manifests into those that the reconcile policy asks for: with
 // on-object-or-component-change they stand for the component, too.
@@ -147,8 +150,8 @@ func TestReconcilePolicyMeetsOccasion(t *testing.T) {
 	})
 	want := lines(`
 		reconcile policy | nothing | manifest changed | digest on the object is another | drifted | component changed | older than its reapply interval | not in the record
-		on-object-change | keep | update | update | update | keep | update | update
-		on-object-or-component-change | keep | update | update | update | update | update | update
+		on-object-change | keep | update | update | update | keep | keep | update
+		on-object-or-component-change | keep | update | update | update | update | keep | update
 		once, and it was ready | keep | keep | keep | keep | keep | keep | keep
 		once, and it was never ready | update | update | update | update | update | update | keep
 		was once, and is no longer | update | update | update | update | update | update | update
@@ -270,20 +273,6 @@ func TestDecideAboutSpecialObjects(t *testing.T) {
 				s.Ownership, s.Policies.Reconcile, s.Recorded.Digest = component.Absent, component.ReconcileOnce, record.CreateOnceDigest
 			}, Create,
 		},
-		"no reapply interval never makes an object old": {
-			func(s *Situation) { s.Policies.ReapplyInterval, s.Recorded.LastApplied = 0, time.Time{}.Add(1) }, Keep,
-		},
-		"an object that was never applied has no age": {
-			func(s *Situation) { s.Recorded.LastApplied = time.Time{} }, Keep,
-		},
-		"an object exactly as old as its reapply interval is not older": {
-			func(s *Situation) { s.Recorded.LastApplied = s.Now.Add(-s.Policies.ReapplyInterval) }, Keep,
-		},
-		"an object that would have to be deleted is never too old": {
-			func(s *Situation) {
-				s.Recorded.LastApplied, s.Policies.Update = time.Time{}.Add(1), component.UpdateRecreate
-			}, Keep,
-		},
 		"an object of ours that is being deleted is applied again though unchanged": {
 			func(s *Situation) { s.Terminating = true }, Update,
 		},
@@ -303,6 +292,25 @@ func TestDecideAboutSpecialObjects(t *testing.T) {
 				t.Error(diff)
 			}
 		})
+	}
+}
+
+func TestWhenAnObjectIsDueForAReapply(t *testing.T) {
+	for name, c := range map[string]struct {
+		interval, sinceApply time.Duration
+		update               component.UpdatePolicy
+		want                 bool
+	}{
+		"it is older than its interval":        {interval: time.Hour, sinceApply: 2 * time.Hour, want: true},
+		"it is exactly as old as its interval": {interval: time.Hour, sinceApply: time.Hour},
+		"it has no interval":                   {sinceApply: 2 * time.Hour},
+		"it was never applied, and has no age": {interval: time.Nanosecond},
+		"it would have to be deleted":          {interval: time.Hour, sinceApply: 2 * time.Hour, update: component.UpdateRecreate},
+	} {
+		policies := component.Policies{ReapplyInterval: c.interval, Update: c.update}
+		if got := IsDueForReapply(policies, c.sinceApply); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
 	}
 }
 
@@ -379,7 +387,7 @@ func TestWhenAPatchIsSent(t *testing.T) {
 		"it has changed":                  {func(s *Situation) { s.Digest = "d2" }, Patch},
 		"its object does not exist":       {func(s *Situation) { s.Ownership = component.Absent }, Patch},
 		"another tool has reset it":       {func(s *Situation) { s.Drifted = true }, Patch},
-		"its reapply interval has passed": {func(s *Situation) { s.Now = s.Now.Add(2 * time.Hour) }, Patch},
+		"its reapply interval has passed": {outlastInterval, Keep},
 	})
 }
 

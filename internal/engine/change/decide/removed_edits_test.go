@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -103,28 +102,15 @@ func TestRemovedEdits(t *testing.T) {
 }
 
 func TestTheClockAloneChangesNoContent(t *testing.T) {
-	for name, arrange := range map[string]func(*Situation){
-		"edits":                       func(s *Situation) { s.HasEdits = true },
-		"fields of Helm":              func(s *Situation) { s.HasFieldsOfHelm = true },
-		"a CRD that may be held back": func(s *Situation) { s.MayBeHeldBack = true },
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := unchanged()
-			s.Recorded.LastApplied = s.Now.Add(-3 * time.Hour)
-			if got := On(s); got != Update {
-				t.Errorf("a plain object that is due gets %s", got)
-			}
+	s := unchanged()
+	outlastInterval(&s)
+	if got := On(s); got != Keep {
+		t.Errorf("an object that the plan has not listed gets %s", got)
+	}
 
-			arrange(&s)
-			if got := On(s); got != Keep {
-				t.Errorf("an object that the plan has not listed gets %s", got)
-			}
-
-			s.Drifted = true
-			if got := On(s); got != Update {
-				t.Errorf("a listed object gets %s", got)
-			}
-		})
+	s.Drifted = true
+	if got := On(s); got != Update {
+		t.Errorf("a listed object gets %s", got)
 	}
 }
 

@@ -117,7 +117,7 @@ func TestAHookThatRunsAgainIsNotRecreated(t *testing.T) {
 	objects := texts{"ServiceAccount/shop/migrate": "{}", "Service/shop/web": "{}"}
 	after := state(texts{"ServiceAccount/shop/migrate": "recreated (2)", "Service/shop/web": "recreated (2)"}, objects)
 	after["details"] = "pre-upgrade hook: ServiceAccount/shop/migrate\n"
-	c := planOf(t, []string{"update"}, map[string]any{"before": state(nil, objects), "after": after}).Components[0]
+	c := planOf(t, []string{"update"}, map[string]any{"before": state(texts{}, objects), "after": after}).Components[0]
 	if diff := cmp.Diff("recreate Service/shop/web\nrun again ServiceAccount/shop/migrate", described(c)); diff != "" {
 		t.Error(diff)
 	}

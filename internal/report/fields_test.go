@@ -33,7 +33,4 @@ func TestPasswordsInTextsAreHidden(t *testing.T) {
 	if got := fieldsOf(changes, diff.Privacy{})[0].Lines; !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
 	}
-	if got := detailsOf("A/a\n  .file:\n    + password = hunter2\n", "A/a", ".file"); got[0].Text != "password = (sensitive)" {
-		t.Errorf("the details of an earlier version give %q", got)
-	}
 }

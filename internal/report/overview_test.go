@@ -31,7 +31,6 @@ func upgrade(t *testing.T, details, secret string) *Report {
 		}
 		return map[string]any{
 			"namespace": "shop", "objects": objects, "changes": changes, "artifact": texts{"revision": version}, "details": details, "values": secret,
-			"summary": "5 to update",
 		}
 	}
 	return planOf(t, []string{"update"}, map[string]any{"before": at("1"), "after": at("2"), "after_sensitive": map[string]any{"values": true}})
@@ -49,7 +48,7 @@ func TestAnUpgradeHasAnOverviewAndFoldsLabels(t *testing.T) {
 	r := upgrade(t, upgradeDetails, "hunter2")
 	c := r.Components[0]
 	c.Objects = c.Rows()
-	const want = `Overview: 5 to update; version 1 -> 2
+	const want = `Overview: version 1 -> 2
 Deleted: A gone
 Left in the cluster: A stays
 Images:
@@ -106,7 +105,10 @@ func TestTheOverviewIsThatOfThePlan(t *testing.T) {
 	const (
 		pod     = `{"spec":{"containers":[{"name":"a","image":"example/web:2"}]}}`
 		planned = "Overview: 2 to create\nImages:\n  Pod db: example/db:7 (new)\n  Pod web: example/web:2 (new)"
-		built   = "Overview: 2 to create\nImages:\n  Pod web: %s (new)\nKnown after apply: Pod db"
+		body    = "\nImages:\n  Pod web: %s (new)\nKnown after apply: Pod db"
+		built   = "Overview: 2 to create" + body
+		// Only the provider's text has the counts.
+		uncounted = "Overview:" + body
 	)
 	former := state(texts{"Secret/default/a": "created (1)"}, texts{"Secret/default/a": "{}", "Pod/default/web": strings.Replace(pod, ":2", ":1", 1)})
 	for name, test := range map[string]struct {
@@ -115,8 +117,8 @@ func TestTheOverviewIsThatOfThePlan(t *testing.T) {
 	}{
 		"a create":                   {planned: planned, secret: "hunter2", want: planned},
 		"a replacement":              {before: former, planned: planned, secret: "hunter2", want: planned},
-		"the text is unknown":        {secret: "hunter2", want: fmt.Sprintf(built, "example/web:2")},
-		"a replacement without text": {before: former, secret: "hunter2", want: fmt.Sprintf(built, "example/web:2")},
+		"the text is unknown":        {secret: "hunter2", want: fmt.Sprintf(uncounted, "example/web:2")},
+		"a replacement without text": {before: former, secret: "hunter2", want: fmt.Sprintf(uncounted, "example/web:2")},
 		"a marked image":             {planned: planned, secret: "example/web:2", want: fmt.Sprintf(built, "(sensitive)")},
 		"a marked image in an unknown object": {
 			planned: planned, secret: "example/db:7@sha256:0f", want: fmt.Sprintf(built, "example/web:2"),
@@ -130,7 +132,7 @@ func TestTheOverviewIsThatOfThePlan(t *testing.T) {
 			r := planOf(t, actions, map[string]any{
 				"before": test.before,
 				"after": map[string]any{
-					"namespace": "default", "summary": "2 to create", "what_changes": test.planned, "values": test.secret,
+					"namespace": "default", "what_changes": test.planned, "values": test.secret,
 					"changes": texts{"Pod/default/web": "created (1)", "Pod/default/db": "created (1)"}, "objects": texts{"Pod/default/web": pod},
 				},
 				"after_unknown":   map[string]any{"objects": map[string]any{"Pod/default/db": true}},

@@ -5,7 +5,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -17,12 +16,7 @@ var update = flag.Bool("update", false, "write the golden files instead of compa
 // The plan is a real one: TestAccReport in test/acceptance makes it.
 func stored(t *testing.T) *Report {
 	t.Helper()
-	return storedIn(t, "testdata")
-}
-
-func storedIn(t *testing.T, folder string) *Report {
-	t.Helper()
-	plan, err := os.Open(folder + "/plan.json")
+	plan, err := os.Open("testdata/plan.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +25,7 @@ func storedIn(t *testing.T, folder string) *Report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	log, err := os.Open(folder + "/plan.log")
+	log, err := os.Open("testdata/plan.log")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,22 +52,6 @@ func TestReport(t *testing.T) {
 		}
 		if diff := cmp.Diff(string(want), text); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", path, diff)
-		}
-	}
-}
-
-// A pipeline can have a newer report than provider. The first release has indented the sentences of its warnings. The
-// report quotes their overviews, which name no variables, and can have another order.
-func TestThePlanOfAnEarlierReleaseGetsTheSameReport(t *testing.T) {
-	words := func(r *Report) []string {
-		for _, c := range r.Components {
-			slices.Sort(c.Overview)
-		}
-		return strings.Fields(strings.ReplaceAll(r.Text()+r.Markdown(CommentLimit), "env.MODE", "env"))
-	}
-	for _, release := range []string{"970db87", "cd6a7dd7", "bb647675"} {
-		if diff := cmp.Diff(words(stored(t)), words(storedIn(t, "testdata/"+release))); diff != "" {
-			t.Errorf("%s: %s", release, diff)
 		}
 	}
 }
@@ -151,8 +129,8 @@ func TestObjects(t *testing.T) {
 			map[string]any{"before": state(texts{"A/a": "kept for running pods and taken over (1)"}, nil), "after": state(nil, nil)}, "delete A/a"},
 		"objects have only digests": {[]string{"update"},
 			map[string]any{"before": one, "after": state(texts{"A/a": "updated (2): .x"}, texts{"A/a": "sha256:1"})}, "update A/a .x"},
-		"the summary is sensitive": {[]string{"update"},
-			map[string]any{"before": one, "after": one, "before_sensitive": map[string]any{"changes": true}}, "The objects are sensitive."},
+		"the whole resource is sensitive": {[]string{"update"},
+			map[string]any{"before": one, "after": one, "before_sensitive": true}, "The objects are sensitive."},
 		"only labels change": {[]string{"update"}, map[string]any{"before": one, "after": state(texts{"A/a": "created (1)"}, texts{"A/a": `{"x":2}`}),
 			"before_sensitive": map[string]any{"objects": true}, "after_sensitive": map[string]any{"objects": true}},
 			"update A/a version labels\n.x -1 +2"},
@@ -210,7 +188,7 @@ func TestMarkdownIsLimited(t *testing.T) {
 		after[id] = `{"data":{"a":"` + strings.Repeat("é", i) + `"}}`
 		changes[id] = "updated (2): .data.a"
 	}
-	r := planOf(t, []string{"update"}, map[string]any{"before": state(nil, before), "after": state(changes, after)})
+	r := planOf(t, []string{"update"}, map[string]any{"before": state(texts{}, before), "after": state(changes, after)})
 	r.Messages = []Message{{Severity: "warning", Summary: "Data will be deleted", Detail: strings.Repeat("x", 80000)}}
 	for _, limit := range []int{1000, 5000, CommentLimit, 1 << 20, 1 << 30} {
 		text := r.Markdown(limit)

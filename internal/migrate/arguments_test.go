@@ -300,9 +300,9 @@ func TestTheChartOfABucketKeepsItsName(t *testing.T) {
 
 func TestOptionsOfTheProvider(t *testing.T) {
 	for _, c := range []argumentCase{
-		{"debug = true\nqps = 5\nhelm_driver = \"secret\"\nexperiments {}", `provider "component" { concise_plans = true }`, ""},
-		{`registry_config_path = "a"`, `provider "component" { concise_plans = true }`, "set the environment variable HELM_REGISTRY_CONFIG"},
-		{`repository_config_path = "a"`, `provider "component" { concise_plans = true }`, "set the environment variable HELM_REPOSITORY_CONFIG"},
+		{"debug = true\nqps = 5\nhelm_driver = \"secret\"\nexperiments {}", `provider "component" {}`, ""},
+		{`registry_config_path = "a"`, `provider "component" {}`, "set the environment variable HELM_REGISTRY_CONFIG"},
+		{`repository_config_path = "a"`, `provider "component" {}`, "set the environment variable HELM_REPOSITORY_CONFIG"},
 		{"", `provider "component" {}`, ""},
 		{`registries = var.a`, `dynamic "registry" { for_each = var.a content`, ""},
 	} {

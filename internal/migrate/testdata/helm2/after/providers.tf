@@ -35,8 +35,6 @@ provider "helm" {
 } # 1. the only cluster
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     host = "https://cluster.example"
     exec {

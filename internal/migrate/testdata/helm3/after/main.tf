@@ -19,8 +19,6 @@ provider "helm" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     host = "https://cluster.example"
 
@@ -46,8 +44,6 @@ provider "helm" {
 
 provider "component" {
   alias = "any"
-
-  concise_plans = true
 
   kubernetes {
     host                     = try(var.connection.host, null)

@@ -12,8 +12,6 @@ provider "helm" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = "~/.kube/config"
   }
@@ -26,8 +24,6 @@ provider "helm" {
 
 provider "component" {
   alias = "eu"
-
-  concise_plans = true
 
   kubernetes {
     config_path = "~/.kube/eu"

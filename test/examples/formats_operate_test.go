@@ -14,7 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/plugin"
 )
 
-// firstFormatWithTests is the first one whose records have the test hooks.
+// firstFormatWithTests is the first one whose records have the test hooks and the values.
 const firstFormatWithTests = 8
 
 // partOfSecret is a word of the sensitive value in the fixtures.
@@ -40,14 +40,19 @@ func (f fixture) expectOperable() {
 	}
 	expect(p.Status(f.ctx, "shop", plugin.StatusOptions{Watch: true, Timeout: time.Minute}), "revision 1: Ready")
 	expect(p.List(f.ctx), "shop Ready Healthy 1")
-	expect(p.Values(f.ctx, "shop"), "colour: red")
 	expect(p.History(f.ctx, "shop"), "Z Ready")
 
-	if f.format < firstFormatWithTests {
-		rec, err := follow.Load(f.ctx, p.Access, identity.Identity{Namespace: f.namespace, Name: "shop"})
-		must(f.t, err)
-		if _, err := (operate.Operator{Access: p.Access, Record: rec}).Test(f.ctx); err == nil || !strings.Contains(err.Error(), "Apply any change") {
-			f.t.Errorf("the tests are unknown, but their result is %v", err)
-		}
+	if f.format >= firstFormatWithTests {
+		expect(p.Values(f.ctx, "shop"), "colour: red")
+		return
+	}
+
+	if err := p.Values(f.ctx, "shop"); err == nil || !strings.Contains(err.Error(), "Apply any change") {
+		f.t.Errorf("the values are unknown, but their result is %v\n%s", err, &out)
+	}
+	rec, err := follow.Load(f.ctx, p.Access, identity.Identity{Namespace: f.namespace, Name: "shop"})
+	must(f.t, err)
+	if _, err := (operate.Operator{Access: p.Access, Record: rec}).Test(f.ctx); err == nil || !strings.Contains(err.Error(), "Apply any change") {
+		f.t.Errorf("the tests are unknown, but their result is %v", err)
 	}
 }

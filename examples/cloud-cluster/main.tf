@@ -32,8 +32,6 @@ module "cloud" {
 
 # For EKS, set host, cluster_ca_certificate and an eks block instead.
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = module.cloud.kubeconfig
   }
@@ -50,8 +48,6 @@ resource "component" "network" {
   namespace  = var.namespace
   source     = local.chart
   depends_on = [module.cloud]
-
-  pod_failure_timeout = "3m"
 }
 
 resource "component" "load_balancer" {
@@ -60,8 +56,6 @@ resource "component" "load_balancer" {
   source     = local.chart
   values     = { serviceAccount = local.role }
   depends_on = [component.network]
-
-  pod_failure_timeout = "3m"
 }
 
 resource "component" "dns" {
@@ -70,8 +64,6 @@ resource "component" "dns" {
   source     = local.chart
   values     = { serviceAccount = local.role, replicas = var.dns_replicas }
   depends_on = [component.network]
-
-  pod_failure_timeout = "3m"
 }
 
 # The GitOps tool manages itself after its installation. It is the first to be destroyed.
@@ -81,6 +73,4 @@ resource "component" "gitops" {
   source           = local.chart
   reconcile_policy = "Once"
   depends_on       = [component.load_balancer, component.dns]
-
-  pod_failure_timeout = "3m"
 }

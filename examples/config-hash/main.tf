@@ -25,8 +25,6 @@ variable "currency" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

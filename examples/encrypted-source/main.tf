@@ -25,8 +25,6 @@ variable "log_level" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

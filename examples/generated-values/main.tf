@@ -31,8 +31,6 @@ variable "new_login" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

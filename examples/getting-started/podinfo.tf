@@ -10,6 +10,5 @@ resource "component" "podinfo" {
     }
   }
 
-  values              = { replicaCount = 2 }
-  pod_failure_timeout = "2m" # give up if a pod keeps failing
+  values = { replicaCount = 2 }
 }

@@ -12,8 +12,6 @@ variable "kubeconfig" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -30,6 +28,4 @@ resource "component" "shop" {
   values = {
     replicaCount = 2
   }
-
-  pod_failure_timeout = "2m"
 }

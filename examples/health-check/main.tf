@@ -25,8 +25,6 @@ variable "greeting" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

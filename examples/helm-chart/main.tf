@@ -32,8 +32,6 @@ variable "api_token" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -57,8 +55,6 @@ resource "component" "shop" {
   sensitive_values = yamlencode({
     apiToken = var.api_token
   })
-
-  pod_failure_timeout = "2m"
 }
 
 output "status" {

@@ -32,8 +32,6 @@ variable "api_token" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -13,8 +13,6 @@ variable "kubeconfig" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -25,8 +25,6 @@ variable "environment" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -41,8 +39,6 @@ resource "component" "api" {
     directory = "${path.module}/app"
   }
   path = "overlays/${var.environment}"
-
-  pod_failure_timeout = "2m"
 }
 
 output "objects" {

@@ -27,8 +27,6 @@ variable "version_shown" {
 # Two additional clusters. Both blocks connect to the same one, so that you can run the example. Use your own contexts, hosts or
 # Secrets.
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -17,8 +17,6 @@ variable "password_revision" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -31,8 +31,6 @@ variable "chart_version" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

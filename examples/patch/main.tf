@@ -25,8 +25,6 @@ variable "pull_secret" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

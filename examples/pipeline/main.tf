@@ -25,8 +25,6 @@ variable "sidecar_image" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -25,8 +25,6 @@ variable "log_level" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -60,8 +58,6 @@ resource "component" "web" {
   source = {
     directory = "${path.module}/manifests"
   }
-
-  pod_failure_timeout = "2m"
 
   depends_on = [component.settings]
 }

@@ -25,8 +25,6 @@ variable "release" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -7,8 +7,6 @@ terraform {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path    = "~/.kube/config"
     config_context = "staging"

@@ -28,8 +28,6 @@ variable "tenants" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }

@@ -47,8 +47,6 @@ variable "database_password_revision" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -100,8 +98,6 @@ resource "component" "shop" {
     database = { password = var.database_password }
   }
   values_wo_revision = var.database_password_revision
-
-  pod_failure_timeout = "2m"
 }
 
 output "status" {

@@ -25,8 +25,6 @@ variable "release" {
 }
 
 provider "component" {
-  concise_plans = true
-
   kubernetes {
     config_path = var.kubeconfig
   }
@@ -44,8 +42,7 @@ resource "component" "app" {
   }
 
   # A migration can take longer than the default of ten minutes.
-  ready_timeout       = "20m"
-  pod_failure_timeout = "2m"
+  ready_timeout = "20m"
 }
 
 output "objects" {

@@ -122,9 +122,6 @@ func newExample(t *testing.T, source, terraform, providerDir, kubeconfig string)
 // and it is destroyed.
 func (e *example) run() {
 	components := e.apply()
-	if slices.ContainsFunc(components, func(c component) bool { return c.ProviderData == nil }) {
-		e.t.Error("the provider of the example lacks concise_plans = true")
-	}
 	e.expectEmptyPlan()
 
 	before := e.settled(components)
@@ -173,10 +170,6 @@ type component struct {
 	Revision  int64             `json:"revision"`
 	Changes   map[string]string `json:"changes"`
 	Objects   map[string]string `json:"objects"`
-	// ProviderData has the changes if the provider has concise_plans, which the examples of earlier releases lack.
-	ProviderData *struct {
-		Changes map[string]string `json:"changes"`
-	} `json:"provider_data"`
 }
 
 // apply applies the example, and returns its components.
@@ -206,9 +199,6 @@ func (e *example) components() []component {
 		for _, instance := range resource.Instances {
 			var c component
 			e.decode(&c, string(instance.Attributes))
-			if c.ProviderData != nil {
-				c.Changes = c.ProviderData.Changes
-			}
 			if c.Status != "Ready" && c.Status != "Stopped" || len(c.Objects) == 0 {
 				e.t.Fatalf("component %s/%s has status %s and %d objects", c.Namespace, c.Name, c.Status, len(c.Objects))
 			}

@@ -114,19 +114,12 @@ func (w *workspace) verdictsOn(planJSON, rule string) []string {
 	return said
 }
 
-// expect checks the verdicts about both forms of a plan. The example has concise_plans before and afterwards.
+// expect plans, and checks the verdicts of a rule.
 func (w *workspace) expect(rule string, want []string, variables ...string) {
 	w.Helper()
-	const concise, usual = "concise_plans = true", "concise_plans = false"
 	if got := w.verdicts(rule, variables...); !slices.Equal(got, want) {
-		w.Errorf("with %s, %s says %q, want %q", concise, rule, got, want)
+		w.Errorf("%s says %q, want %q", rule, got, want)
 	}
-
-	w.replace("main.tf", concise, usual)
-	if got := w.verdicts(rule, variables...); !slices.Equal(got, want) {
-		w.Errorf("with %s, %s says %q, want %q", usual, rule, got, want)
-	}
-	w.replace("main.tf", usual, concise)
 }
 
 // The policies let a good plan pass, and name what is wrong with others.

@@ -67,7 +67,6 @@ func TestPoliciesBesideUnknownValues(t *testing.T) {
 		unknownPVC    = edit{"manifests/app.yaml", "  name: data\n", "  name: data\n  labels: {a: \"${late}\"}\n"}
 		unknownImage  = edit{"manifests/app.yaml", "${version}", "${late}"}
 		unknownNames  = edit{"manifests/more.yaml", "name: more", `name: "${late}"`}
-		defaultForm   = edit{"main.tf", "concise_plans = true", "concise_plans = false"}
 
 		noPVC       = edit{"manifests/app.yaml", "  name: data\n", "  name: other\n"}
 		noNamespace = edit{"manifests/more.yaml", "-more}", "-other}"}
@@ -95,7 +94,6 @@ func TestPoliciesBesideUnknownValues(t *testing.T) {
 		deny, warn []string
 	}{
 		"the status is unknown":       {append([]edit{unknownStatus}, violations...), all, nil},
-		"also without concise_plans":  {append([]edit{unknownStatus, defaultForm}, violations...), all, nil},
 		"no object uses the variable": {append([]edit{variable}, violations...), all, nil},
 		"a policy is unknown":         {append([]edit{unknownPolicy}, violations...), ofObjects, []string{unknownDowntime}},
 		"another object is unknown": {

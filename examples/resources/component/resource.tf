@@ -10,6 +10,5 @@ resource "component" "podinfo" {
     }
   }
 
-  values              = { replicaCount = 2 }
-  pod_failure_timeout = "2m"
+  values = { replicaCount = 2 }
 }

@@ -36,7 +36,6 @@ resource "terraform_data" "cluster" {
 }
 
 // The user has no permission at all, not even to identify the cluster, until the run grants it.
-// The two aliases differ in concise_plans.
 func TestAccAccessOfTheRun(t *testing.T) {
 	s := newStory(t, "access")
 	s.file("manifests/settings.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}")
@@ -58,8 +57,7 @@ func TestAccAccessOfTheRun(t *testing.T) {
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}, subjects: [{kind: User, name: NAMESPACE}]}`)
 	s.file("access.tf", `
 provider "component" {
-  alias         = "admin"
-  concise_plans = true
+  alias = "admin"
   kubernetes { config_path = "KUBECONFIG" }
 }
 
@@ -73,14 +71,6 @@ resource "component" "access" {
 	s.component("depends_on = [component.access]")
 	s.expectSays(s.apply(), "ClusterRoleBinding.rbac.authorization.k8s.io/NAMESPACE: to add")
 	s.expectExists("ConfigMap/NAMESPACE/settings")
-	s.expectStored("access", storedForm{ProviderData: &lastApply{
-		Changes: map[string]string{s.place("ClusterRoleBinding.rbac.authorization.k8s.io/NAMESPACE"): "created (1)"},
-		Summary: "1 to create",
-	}})
-	s.expectStored("web", storedForm{Plain: lastApply{
-		Changes: map[string]string{s.place("ConfigMap/NAMESPACE/settings"): "created (1)"},
-		Summary: "1 to create",
-	}})
 }
 
 // Terraform's second plan must not fall back to fewer known values. Another alias still may.

@@ -54,7 +54,6 @@ module "platform" {
   }
 `
 	provider(block + strings.ReplaceAll(block, `"eu"`, `"us"`))
-	s.option(conciseOption)
 	s.expectSays(s.apply(), "ConfigMap/NAMESPACE/eu: to add", "ConfigMap/NAMESPACE/us: to add")
 	s.expectExists("ConfigMap/NAMESPACE/eu", "ConfigMap/NAMESPACE/us")
 	s.expectSays(s.destroy("eu", "us"), `- object_list = [ - "ConfigMap/NAMESPACE/eu", ]`)

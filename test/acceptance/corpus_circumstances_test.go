@@ -22,9 +22,9 @@ func TestAccLifeUnderCircumstances(t *testing.T) {
 	acceptance(t)
 	seeds := testneed.Seeds(2, 1)
 	seed := seeds[len(seeds)-1]
-	for i, c := range []circumstance{namespaceAdmin, readerPlans, failingRequests} {
+	for _, c := range []circumstance{namespaceAdmin, readerPlans, failingRequests} {
 		t.Run(string(c), func(t *testing.T) {
-			extras := lifeExtras{reinstalls: true, concise: drawsConcisePlans(seed + uint64(i) + 1), dice: rand.New(rand.NewPCG(seed, 0))}
+			extras := lifeExtras{reinstalls: true, dice: rand.New(rand.NewPCG(seed, 0))}
 			l := drawLife(newStory(t, "life"), "shop", seed, extras, newLivesReport())
 			l.circumstances, l.past, l.moved, l.alone, l.waits = []circumstance{c}, pastHealthy, false, false, true
 			chart, err := shopchart.Write(t.TempDir())

@@ -22,19 +22,16 @@ type lifeExtras struct {
 	byProvider, edited bool
 	// reinstalls means that a second installation follows the destroy.
 	reinstalls bool
-	// concise means that the provider has concise_plans.
-	concise bool
 	// dice are for these parts, so that the others get the same draws with and without them.
 	dice *rand.Rand
 }
 
 func (e lifeExtras) String() string {
-	return fmt.Sprintf("by helm_release: %t, edited: %t, installed again: %t, concise plans: %t",
-		e.byProvider, e.edited, e.reinstalls, e.concise)
+	return fmt.Sprintf("by helm_release: %t, edited: %t, installed again: %t", e.byProvider, e.edited, e.reinstalls)
 }
 
 // drawExtras lets a third of the lives begin with a helm_release, and edits every other one of these. It prefers
-// lives that have drawn a moved block anyway. The last third is installed again. Every other life has concise plans.
+// lives that have drawn a moved block anyway. The last third is installed again.
 func drawExtras(names []string, seed uint64) map[string]lifeExtras {
 	random := rand.New(rand.NewPCG(seed, 0))
 	var moved, imported []string
@@ -49,7 +46,6 @@ func drawExtras(names []string, seed uint64) map[string]lifeExtras {
 	for i, name := range slices.Concat(moved, imported) {
 		extras[name] = lifeExtras{
 			byProvider: i < third, edited: i < third && i%2 == 0, reinstalls: i >= len(names)-third, dice: rand.New(rand.NewPCG(seed, random.Uint64())),
-			concise: drawsConcisePlans(seed + uint64(i)),
 		}
 	}
 	return extras

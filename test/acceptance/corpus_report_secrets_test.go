@@ -16,8 +16,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// The report about the upgrade of a public chart is the same with concise_plans, and has no value of a Secret.
-func TestAccConciseReportOfTheCorpus(t *testing.T) {
+// The report about the upgrade of a public chart has no value of a Secret.
+func TestAccReportOfTheCorpusHasNoSecret(t *testing.T) {
 	testneed.Long(t)
 	folder, err := filepath.Abs(testcorpus.Versions(t))
 	if err != nil {
@@ -41,7 +41,7 @@ resource "component" "web" {
 			s.terraform(0, approved...)
 
 			s.replace("main.tf", "old.tgz", "new.tgz")
-			report := s.reportOfBothForms("markdown")
+			report := s.reportOfPlan("markdown")
 			s.expectSays(report, "component.web", " to update")
 			s.expectNoSecretOf(name, report)
 		})

@@ -129,7 +129,6 @@ func drawRelease(name string, seed uint64) (random *rand.Rand, past releasePast,
 // live uses the first setup with which Helm itself gets through the life.
 func (l *life) live(setups []corpusSetup) {
 	l.Logf("seed %d: %s, moved: %v, %s", l.seed, l.past, l.moved, l.lifeExtras)
-	l.concisePlans(l.concise)
 	l.audit = testcluster.OpenAudit(l.T, l.kubeconfig)
 	l.makeNamespace()
 	l.eventually("pods can be created", func() bool { return l.exists("ServiceAccount/NAMESPACE/default") })
@@ -277,7 +276,7 @@ func (l *life) configure(chart string) {
 // Only an error of the apply ends the life.
 func (l *life) applyStep(step string) {
 	l.Helper()
-	audit, before := l.openAudit(), l.changes()["component.web"]
+	audit, before := testcluster.OpenAudit(l.T, l.kubeconfig), l.changes()["component.web"]
 	config := l.configObjects()
 	said := l.terraform(0, approved...)
 	l.Cleanup(func() {

@@ -4,7 +4,7 @@ import "testing"
 
 // "Detect drift" and a note of component-migrate say which outputs make the plan after a change exit with 2.
 func TestAccWhichOutputsSettle(t *testing.T) {
-	const settling = `output "settling" { value = [component.web.summary, component.web.status, component.web.revision] }`
+	const settling = `output "settling" { value = [nonsensitive(component.web.changes), component.web.status, component.web.revision] }`
 	s := newStory(t, "outputs")
 	s.files(oneMap)
 	s.component()
@@ -33,7 +33,6 @@ output "whole" {
 
 func TestAccAnOutputOfTheObjectListSettlesLate(t *testing.T) {
 	s := newStory(t, "listed")
-	s.concisePlans(true)
 	s.files(oneMap)
 	s.component()
 	s.file("output.tf", `output "listed" { value = component.web.object_list }`)

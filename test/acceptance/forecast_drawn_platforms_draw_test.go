@@ -59,7 +59,6 @@ const unorderedPrefix = "unordered-"
 type drawnPlatform struct {
 	charts                                []*drawnChart
 	unknownCluster, savedPlans, unordered bool
-	concisePlans                          bool
 }
 
 type drawnChart struct {
@@ -82,7 +81,6 @@ type drawnFile struct {
 func drawPlatform(seed uint64) *drawnPlatform {
 	random := rand.New(rand.NewPCG(seed, 0))
 	p := &drawnPlatform{unknownCluster: random.IntN(3) == 0, savedPlans: random.IntN(2) == 0}
-	p.concisePlans = drawsConcisePlans(seed)
 	for i := range 2 + random.IntN(3) {
 		c := &drawnChart{name: "chart" + strconv.Itoa(i), since: atInstall, unknownValue: random.IntN(6) == 0}
 		if i > 0 && random.IntN(5) == 0 {

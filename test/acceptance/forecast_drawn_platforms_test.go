@@ -35,7 +35,6 @@ func TestAccDrawnPlatformsBesideHelm(t *testing.T) {
 
 func (p *drawnPlatform) live(s *story) {
 	helm := s.withHelmBeside()
-	s.concisePlans(p.concisePlans)
 	if p.charts[0].byHelm {
 		s.configureHelm("helm.tf")
 		s.makeNamespace()

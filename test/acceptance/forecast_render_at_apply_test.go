@@ -48,7 +48,7 @@ func TestAccUnservedAPIIsNamedOnceInEachRun(t *testing.T) {
 	s.monitoredChart(drawnSettings("always", "1") + `{{ if .Capabilities.APIVersions.Has "GROUP/v1" }}---` + drawnSettings("extra", "1") + "{{ end }}")
 	s.chart()
 	s.expectSays(s.plan(), title)
-	if said := s.terraform(0, "apply", "-json", "-auto-approve"); strings.Count(said, `"summary":"Component `+s.namespace+"/web "+title) != 1 {
+	if said := s.applyUnsaved("apply", "-json"); strings.Count(said, `"summary":"Component `+s.namespace+"/web "+title) != 1 {
 		t.Errorf("the apply does not have the warning exactly once:\n%s", said)
 	}
 	s.expectEmptyPlan()

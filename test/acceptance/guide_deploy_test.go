@@ -93,7 +93,6 @@ spec:
 func TestAccGuideHelmCharts(t *testing.T) {
 	const repository = "https://stefanprodan.github.io/podinfo"
 	s := newStory(t, "podinfo")
-	s.concisePlans(true)
 	url := serveStandIn(t, "podinfo", "6.14.1", "replicaCount: 1\n", sections(standInPodinfo))
 	s.followGuide("helm-charts", repository, url)
 	s.attributeExcerpt("helm-charts-install", s.plan(), "details")
@@ -103,7 +102,6 @@ func TestAccGuideHelmCharts(t *testing.T) {
 
 func TestAccGuideSeveralComponents(t *testing.T) {
 	s := newStory(t, "cert-manager")
-	s.concisePlans(true)
 	url := serveStandIn(t, "cert-manager", "v1.20.1", "crds: {enabled: false}\n", sections(s.place(standInCertManager)))
 	s.followGuide("several-components", "https://charts.jetstack.io", url, "cert-manager.io", "GROUP")
 	s.expectSays(warnings(s.plan()), "are known only at apply", "1 to create or adopt", "ClusterIssuer self-signed")
@@ -114,7 +112,6 @@ func TestAccGuideSeveralComponents(t *testing.T) {
 
 func TestAccGuidesOfTheShop(t *testing.T) {
 	s := newStory(t, "shop")
-	s.concisePlans(true)
 	s.followKustomizeGuide()
 	s.followSourcesGuide()
 	s.destroy("shop")

@@ -34,7 +34,7 @@ resource "component" "app" {
 
 output "result" {
   value = jsonencode({
-    summary  = component.app.summary
+    changes  = nonsensitive(component.app.changes)
     revision = component.app.revision
     objects  = nonsensitive(component.app.objects)
   })

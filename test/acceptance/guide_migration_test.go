@@ -18,7 +18,6 @@ func TestAccMigrationOfTheGuides(t *testing.T) {
 	objects, pods := m.uids("Deployment.apps/NAMESPACE/shop", "Service/NAMESPACE/shop"), m.pods()
 
 	m.provider(`config_path = "KUBECONFIG"`)
-	m.concisePlans(true)
 	m.useStage("after")
 	m.guide("from-helm-release", strings.ReplaceAll(m.plan(), m.repository.URL, repositoryOfTheGuides))
 	m.terraform(0, approved...)

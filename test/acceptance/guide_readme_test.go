@@ -77,11 +77,7 @@ func TestAccReadmeBlueprint(t *testing.T) {
 func followReadme(t *testing.T, name string) walkthrough {
 	t.Helper()
 	s := newStory(t, name)
-	w := walkthrough{story: s, page: s.fileOfRepository("README.md"), name: name}
-
-	w.expectSays(w.code(`provider "component"`), conciseOption)
-	w.concisePlans(true)
-	return w
+	return walkthrough{story: s, page: s.fileOfRepository("README.md"), name: name}
 }
 
 // podinfoOfReadme writes the first example of the README, for a local copy of its repository. It returns the folder

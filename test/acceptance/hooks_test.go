@@ -42,8 +42,8 @@ spec:
 
 	// No object changes at all.
 	s.chart(`values = { greeting = "good morning", unused = true }`)
-	said := s.plan()
-	s.expectChanges(said, `~ "Job.batch/NAMESPACE/migrate" = "ran again (3)" -> "ran again (4)"`)
+	said := s.plan("-out=saved.tfplan")
+	s.expectChanges(job + ": ran again (3) -> ran again (4)")
 	s.expectOmits(said, "deleted and recreated")
 	s.apply()
 	s.expectOther(before)
@@ -51,7 +51,7 @@ spec:
 
 	// Healing what somebody changed is no change of the component.
 	s.set("ConfigMap/NAMESPACE/settings", "theirs", "data", "greeting")
-	s.expectOmits(s.plan(), "ran again (5)")
+	s.expectOmits(s.plan(), job)
 	s.apply()
 	s.expectSame(before)
 	s.destroy()

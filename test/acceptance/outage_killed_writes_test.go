@@ -9,7 +9,6 @@ func TestAccTheWriteOfAKilledApplyCanLookLikeDrift(t *testing.T) {
 	s.files(oneMap)
 	s.component()
 	killer := s.throughKiller()
-	s.concisePlans(true)
 	s.terraform(0, approved...)
 
 	s.replace("manifests/app.yaml", "owner: first", "owner: second, region: eu")

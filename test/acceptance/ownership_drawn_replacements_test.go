@@ -23,7 +23,6 @@ func TestAccDrawnReplacements(t *testing.T) {
 			if seed%10 == 0 {
 				s.useCLI(testneed.Program(t, "tofu"))
 			}
-			s.concisePlans(drawsConcisePlans(seed))
 			replacementStory{s, drawReplacement(seed)}.play()
 		})
 	}

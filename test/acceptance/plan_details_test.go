@@ -40,13 +40,12 @@ func (s *story) expectDetails(plan string, want ...string) {
 	}
 }
 
-func TestAccConcisePlanTellsOnlyOfThisChange(t *testing.T) {
+func TestAccPlanTellsOnlyOfThisChange(t *testing.T) {
 	testneed.In(t, testneed.CLIs, testneed.Versions)
-	s := newStory(t, "concise")
-	s.concisePlans(true)
+	s := newStory(t, "onechange")
 	s.writeScalableChart()
 	s.chart("values = { tag = 1, replicas = 2 }")
-	s.expectOmits(s.applyApproved(), "object_list", " changes =", " summary =")
+	s.expectOmits(s.applyApproved(), "object_list", "created (")
 
 	s.chart("values = { tag = 2, replicas = 2 }")
 	s.expectDetails(s.applyApproved(),
@@ -54,7 +53,7 @@ func TestAccConcisePlanTellsOnlyOfThisChange(t *testing.T) {
 		`Deployment.apps/NAMESPACE/web: .spec.template.spec.containers[web].image: "registry.example/web:1" -> "registry.example/web:2"`,
 		"pre-upgrade hook: Job.batch/NAMESPACE/migrate")
 
-	ofEarlierApplies := []string{"image", "restarts", "created (", "updated (", " summary ="}
+	ofEarlierApplies := []string{"image", "restarts", "created (", "updated ("}
 	s.chart("values = { tag = 2, replicas = 3 }")
 	said := s.plan()
 	s.expectDetails(said, "Deployment.apps/NAMESPACE/web: .spec.replicas: 2 -> 3", "pre-upgrade hook: Job.batch/NAMESPACE/migrate")
@@ -76,79 +75,37 @@ func TestAccConcisePlanTellsOnlyOfThisChange(t *testing.T) {
 	s.expectOmits(said, ofEarlierApplies...)
 }
 
-func TestAccSwitchingConcisePlansChangesNothing(t *testing.T) {
+// Programs read the entries from the state. Terraform lets an output have them only if it says that they are no secret.
+func TestAccEntriesInAnOutput(t *testing.T) {
 	testneed.In(t, testneed.CLIs, testneed.Versions)
-	s := newStory(t, "switch")
+	s := newStory(t, "entries")
 	s.writeScalableChart()
+	s.file("outputs.tf", `output "last" { value = nonsensitive(component.web.changes) }`)
 	for _, tag := range []string{"1", "2"} {
 		s.chart("values = { tag = " + tag + ", replicas = 2 }")
 		s.terraform(0, approved...)
 	}
-	last := lastApply{
-		Changes: map[string]string{
-			s.place("ConfigMap/NAMESPACE/settings"):  "created (1)",
-			s.place("Deployment.apps/NAMESPACE/web"): "updated (2): .spec.template.spec.containers[web].image; restarts 2 pods",
-			s.place("Job.batch/NAMESPACE/migrate"):   "ran again (2)",
-		},
-		Summary: "1 to update, 1 to run again",
+	s.expectEmptyPlan("-refresh=false")
+
+	want := map[string]string{
+		s.place("ConfigMap/NAMESPACE/settings"):  "created (1)",
+		s.place("Deployment.apps/NAMESPACE/web"): "updated (2): .spec.template.spec.containers[web].image; restarts 2 pods",
+		s.place("Job.batch/NAMESPACE/migrate"):   "ran again (2)",
 	}
-	s.expectStored("web", storedForm{Plain: last})
-	versions := s.versions()
-
-	s.concisePlans(true)
-	s.expectEmptyPlan("-refresh=false")
-	s.expectSays(s.terraform(0, "plan", "-no-color", "-refresh-only"), "No changes.")
-	s.expectSays(s.terraform(0, approved...), "No changes.")
-	s.expectStored("web", storedForm{ProviderData: &last})
-
-	s.concisePlans(false)
-	s.expectEmptyPlan("-refresh=false")
-	s.expectSays(s.terraform(0, "plan", "-no-color", "-refresh-only"), "No changes.")
-	s.file("outputs.tf", `output "last" { value = { changes = component.web.changes, summary = component.web.summary } }`)
-	s.expectSays(s.terraform(0, approved...), "0 added, 0 changed, 0 destroyed")
-	s.expectStored("web", storedForm{Plain: last})
-	s.expectVersions("a switch", versions)
-
-	var output lastApply
-	s.succeeds(json.Unmarshal([]byte(s.terraform(0, "output", "-json", "last")), &output))
-	if diff := cmp.Diff(last, output); diff != "" {
+	var got map[string]string
+	s.succeeds(json.Unmarshal([]byte(s.terraform(0, "output", "-json", "last")), &got))
+	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("the output (-want +got):\n%s", diff)
 	}
-}
 
-func TestAccConcisePlansMustBeKnown(t *testing.T) {
-	testneed.In(t, testneed.CLIs, testneed.Versions)
-	s := newStory(t, "unknownform")
-	s.files(oneMap)
-	s.component()
-	s.file("late.tf", `resource "terraform_data" "late" { input = true }`)
-	s.option("concise_plans = terraform_data.late.output")
-	s.terraform(0, "validate", "-no-color")
-	s.expectSays(problems(s.refused()), "concise_plans")
-}
-
-// The printed plan is the same for a new object and an adopted one, so only provider_data can stop the apply.
-func TestAccConcisePlanAdoptsOnlyWhatItShows(t *testing.T) {
-	testneed.In(t, testneed.CLIs, testneed.Versions)
-	s := newStory(t, "appears")
-	s.concisePlans(true)
-	s.makeNamespace()
-	s.files(oneMap)
-	s.component()
-	s.expectOmits(s.plan("-out=saved.tfplan"), "adopt")
-	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {owner: somebody}}")[0])
-	s.expectSays(s.applySaved(failure), "inconsistent final plan", ".provider_data")
-	s.expectOwner("somebody")
-
-	s.expectSays(s.applyApproved(), oneMapID+": to add", "Adopted: ConfigMap config")
-	s.expectOwner("first")
+	s.file("outputs.tf", `output "last" { value = component.web.changes }`)
+	s.expectSays(problems(s.refused()), "Output refers to sensitive values")
 }
 
 // With render_at_apply, the entries are unknown. So the lines of "details" about data must stop the apply.
-func TestAccConcisePlanKeepsDataThatALookupDrops(t *testing.T) {
+func TestAccPlanKeepsDataThatALookupDrops(t *testing.T) {
 	const claim = "PersistentVolumeClaim/NAMESPACE/data"
-	s := newStory(t, "concisedata")
-	s.concisePlans(true)
+	s := newStory(t, "lookupdata")
 	s.files(minimalChart)
 	s.file("chart/templates/all.yaml", `{{ if not (lookup "v1" "ConfigMap" .Release.Namespace "external") }}`+claimManifest("data")+
 		"{{ end }}\n---"+drawnSettings("version", "{{ .Values.tag }}"))
@@ -166,9 +123,8 @@ func TestAccConcisePlanKeepsDataThatALookupDrops(t *testing.T) {
 }
 
 // No refresh has put the drift into the state while the component had the policy.
-func TestAccConcisePlanShowsDriftAfterOnce(t *testing.T) {
-	s := newStory(t, "conciseonce")
-	s.concisePlans(true)
+func TestAccPlanShowsDriftAfterOnce(t *testing.T) {
+	s := newStory(t, "afteronce")
 	s.files(onceChart)
 	s.chart(installedOnce, `values = { tag = "1" }`)
 	s.terraform(0, approved...)
@@ -184,18 +140,18 @@ func TestAccConcisePlanShowsDriftAfterOnce(t *testing.T) {
 	s.expectToolAt("1")
 }
 
-// The report learns from "details" which fields repeat a Secret. Each object has further lines there with the option.
-func TestAccConciseReportHidesOwnSecrets(t *testing.T) {
-	s := newStory(t, "concisereport")
+// The report learns from "details" which fields repeat a Secret.
+func TestAccReportHidesOwnSecrets(t *testing.T) {
+	s := newStory(t, "ownsecrets")
 	s.files(repeatedPasswords)
 	s.component()
-	created := s.reportOfBothForms("markdown")
+	created := s.reportOfPlan("markdown")
 	s.expectSays(created, `.data.user: "orders"`, ".data.url: ")
 	s.terraform(0, approved...)
 
 	s.set("ConfigMap/NAMESPACE/settings", "edited", "data", "user")
 	s.replace("manifests/app.yaml", "hunter2-one", "hunter2-two")
-	updated := s.reportOfBothForms("markdown")
+	updated := s.reportOfPlan("markdown")
 	s.expectSays(updated, `"edited"`, ".data.url")
 	s.expectOmits(created+updated, "hunter2")
 }

@@ -15,9 +15,8 @@ func (s *story) unknownRole(configure func(more ...string), role string, run int
 }
 
 // Each apply also shows that Terraform's second plan, which knows the variable, has the same text.
-func TestAccConcisePlanKnowsItsDetailsBesideAnUnusedVariable(t *testing.T) {
+func TestAccPlanKnowsItsDetailsBesideAnUnusedVariable(t *testing.T) {
 	s := newStory(t, "unusedrole")
-	s.concisePlans(true)
 	s.file("manifests/all.yaml", settingsWith("a: a")+"---"+drawnSettings("old", "1"))
 	s.unknownRole(s.component, "a", 1)
 	s.terraform(0, approved...)
@@ -41,9 +40,8 @@ func TestAccConcisePlanKnowsItsDetailsBesideAnUnusedVariable(t *testing.T) {
 	s.expectSays(s.applyApproved(), "details = (known after apply)")
 }
 
-func TestAccConcisePlanNamesDeletionsBesideAnUnknownVariable(t *testing.T) {
+func TestAccPlanNamesDeletionsBesideAnUnknownVariable(t *testing.T) {
 	s := newStory(t, "usedrole")
-	s.concisePlans(true)
 	var flags, lines []string
 	for team := range 12 {
 		name := fmt.Sprintf("flags-of-the-team-%02d", team)
@@ -63,10 +61,9 @@ func TestAccConcisePlanNamesDeletionsBesideAnUnknownVariable(t *testing.T) {
 }
 
 // No object uses the variable, but its value decides whether the hook runs.
-func TestAccConcisePlanLeavesAHookToAnUnknownVariable(t *testing.T) {
+func TestAccPlanLeavesAHookToAnUnknownVariable(t *testing.T) {
 	const hook = "Job.batch/NAMESPACE/migrate"
 	s := newStory(t, "hookrole")
-	s.concisePlans(true)
 	s.writeScalableChart()
 	s.file("chart/templates/old.yaml", "{{ if .Values.old }}"+drawnSettings("old", "1")+"{{ end }}")
 	const values = "values = { tag = 1, replicas = 1, old = true }"

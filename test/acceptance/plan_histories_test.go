@@ -13,7 +13,6 @@ import (
 
 // A chart begins as a component, as a killed create, or as a helm_release. In each step its fields and objects come and
 // go, after others have edited or restored them. The judge checks each apply, and the plan after it is empty.
-// Every fourth history switches concise_plans before each step.
 //
 // COMPONENT_TEST_SEED plays one history again.
 func TestAccPlansAreTrueInRandomHistories(t *testing.T) {
@@ -21,12 +20,8 @@ func TestAccPlansAreTrueInRandomHistories(t *testing.T) {
 	for _, seed := range testneed.Seeds(60, 1, 2, 3) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			h := planHistory{story: newStory(t, "pasts"), random: rand.New(rand.NewPCG(seed, 0))}
-			h.concisePlans(drawsConcisePlans(seed))
 			h.begin(seed)
 			for step := 1; step <= 3 && !t.Failed(); step++ {
-				if seed%4 == 3 {
-					h.concisePlans(!h.isConcise)
-				}
 				for range 1 + h.random.IntN(3) {
 					h.disturb()
 				}

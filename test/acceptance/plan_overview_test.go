@@ -13,7 +13,7 @@ func TestAccComponentOverviewOfAdoptions(t *testing.T) {
 	s.component()
 	s.makeNamespace()
 	s.create(s.manifests(one)[0])
-	s.expectSays(s.plan(), `summary = "1 to create, 1 to adopt"`, `what_changes = <<-EOT
+	s.expectSays(s.plan(), `what_changes = <<-EOT
 		Overview: 1 to create, 1 to adopt
 		Adopted: ConfigMap one; only the plan's warnings show what the adoption overwrites
 		New: ConfigMap two
@@ -22,7 +22,7 @@ func TestAccComponentOverviewOfAdoptions(t *testing.T) {
 
 	s.file("cluster.tf", s.clusterData())
 	s.provider("config_path = terraform_data.cluster.output.config_path")
-	s.expectSays(s.apply(), "summary = (known after apply)", "what_changes = (known after apply)", "Overview: 2 to create or adopt",
+	s.expectSays(s.apply(), "what_changes = (known after apply)", "Overview: 2 to create or adopt",
 		"1 existing object will be adopted")
 
 	const policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: NAME}, spec: {podSelector: {}}}"

@@ -118,7 +118,6 @@ type plotDetails struct {
 	missesReplacement bool
 	// replacesAlone leaves the dependent out of a -replace.
 	replacesAlone bool
-	concisePlans  bool
 }
 
 // seed returns the seed of a history with this plot. Each variant has other details.
@@ -145,7 +144,6 @@ func drawMishaps(seed uint64) (plot, plotDetails) {
 		reverts:           oneIn(2),
 		missesReplacement: oneIn(3),
 		replacesAlone:     oneIn(4),
-		concisePlans:      oneIn(2),
 	}
 }
 

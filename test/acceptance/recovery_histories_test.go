@@ -63,7 +63,6 @@ type mishapHistory struct {
 func newMishapHistory(t *testing.T, drawn plot, details plotDetails) *mishapHistory {
 	h := &mishapHistory{story: newStory(t, "mishap"), plot: drawn, details: details}
 	h.Logf("%+v", details)
-	h.concisePlans(details.concisePlans)
 
 	separateMachines := h.dir
 	h.proxy = h.throughKiller()

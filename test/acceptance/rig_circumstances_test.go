@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/test/servers/flaky"
@@ -69,12 +70,21 @@ func (s *story) runAsSet(args ...string) tfcli.Result {
 	if s.setting.reader != "" {
 		return s.runInTwoJobs(args)
 	}
+	if slices.Contains(args, autoApprove) {
+		return s.runSaved(args...)
+	}
 	return s.runOnce(args...)
 }
 
+// runOnce runs a command as it is written.
 func (s *story) runOnce(args ...string) tfcli.Result {
 	s.Helper()
-	result, err := s.dir.Run(s.ctx, args...)
+	return s.runIn(s.dir, args...)
+}
+
+func (s *story) runIn(dir *tfcli.Dir, args ...string) tfcli.Result {
+	s.Helper()
+	result, err := dir.Run(s.ctx, args...)
 	if err != nil {
 		s.Fatalf("terraform %s: %v", args[0], err)
 	}

@@ -37,11 +37,7 @@ func (p *planPromise) observer(path string) tfcli.Observer {
 		output := judge.Output{WithoutFields: bytes.Contains(contentOf(dir, "provider.tf"), []byte(`plan_details = "overview"`))}
 		name := args[len(args)-1]
 		file := contentOf(dir, name)
-		if file != nil {
-			known, _ := p.data.saved.Load(sha256.Sum256(file))
-			plan, _ := known.(savedPlan)
-			output.Plan, output.Saved = plan.printed, reader.savedIfConcise(plan.printed, name)
-		} else if setsConcisePlans(dir) {
+		if file == nil && !unobserved.ExpectsFailure() {
 			output.Saved = reader.planOf(args)
 		}
 
@@ -50,12 +46,14 @@ func (p *planPromise) observer(path string) tfcli.Observer {
 			if result.ExitCode != 0 {
 				return
 			}
+			output.Plan = result.Stdout
 			if file != nil {
-				output.Apply = result.Stdout
-			} else {
-				output.Plan = result.Stdout
+				known, _ := p.data.saved.Load(sha256.Sum256(file))
+				plan, _ := known.(savedPlan)
+				output.Plan, output.Apply = plan.printed, result.Stdout
+				output.Saved = reader.saved(plan.printed, name)
 			}
-			allVerdicts.add(args[0], p.judge(args[0], output, watches))
+			allVerdicts.add(p.judge(output, watches))
 		}
 	}
 }
@@ -76,7 +74,7 @@ func (p *planPromise) watch() (watches []*judge.Watch) {
 	return watches
 }
 
-func (p *planPromise) judge(command string, output judge.Output, watches []*judge.Watch) judge.Verdict {
+func (p *planPromise) judge(output judge.Output, watches []*judge.Watch) judge.Verdict {
 	var clusters []judge.Cluster
 	for _, watch := range watches {
 		watch.End(p.data.T, output)
@@ -87,7 +85,7 @@ func (p *planPromise) judge(command string, output judge.Output, watches []*judg
 	}
 	verdict := judge.Judge(output, clusters...)
 	if len(verdict.Findings) > 0 {
-		p.data.Errorf("the %s has not done what its plan has said:\n  %s\n%.30000s", command, strings.Join(verdict.Findings, "\n  "),
+		p.data.Errorf("the apply has not done what its plan has said:\n  %s\n%.30000s", strings.Join(verdict.Findings, "\n  "),
 			strippedOfOverrides(output.Plan+output.Apply))
 	}
 	return verdict
@@ -106,22 +104,19 @@ func bothObservers(first, second tfcli.Observer) tfcli.Observer {
 
 // tally sums up verdicts.
 type tally struct {
-	mu                sync.Mutex
-	applies, destroys int
-	sum               judge.Verdict
+	mu      sync.Mutex
+	applies int
+	sum     judge.Verdict
 }
 
 // allVerdicts are those of this process.
 var allVerdicts tally
 
-func (t *tally) add(command string, verdict judge.Verdict) {
+func (t *tally) add(verdict judge.Verdict) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	switch {
-	case verdict.Components == 0: // Such an apply must still delete and restart nothing, but it would inflate the count.
-	case command == "destroy":
-		t.destroys++
-	default:
+	// An apply without components must still delete and restart nothing, but it would inflate the count.
+	if verdict.Components > 0 {
 		t.applies++
 	}
 	t.sum.Add(verdict)
@@ -131,11 +126,11 @@ func (t *tally) add(command string, verdict judge.Verdict) {
 func (t *tally) summary() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.applies+t.destroys == 0 {
+	if t.applies == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("The judge has checked %d applies and %d destroys, with %d deletions, %d restarts, %d hooks and %d fields. Findings: %d\n",
-		t.applies, t.destroys, t.sum.Deletions, t.sum.Restarts, t.sum.Hooks, t.sum.Fields, len(t.sum.Findings))
+	text := fmt.Sprintf("The judge has checked %d applies and destroys, with %d deletions, %d restarts, %d hooks and %d fields. Findings: %d\n",
+		t.applies, t.sum.Deletions, t.sum.Restarts, t.sum.Hooks, t.sum.Fields, len(t.sum.Findings))
 	excused := map[judge.Exception]int{}
 	for _, exception := range t.sum.Excused {
 		excused[exception]++

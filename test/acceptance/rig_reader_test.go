@@ -14,26 +14,22 @@ func (s *story) runInTwoJobs(args []string) tfcli.Result {
 	if args[0] == "plan" {
 		return s.planAsBoth(args)
 	}
-	if !slices.Contains(args, "-auto-approve") {
+	if !slices.Contains(args, autoApprove) {
 		return s.runOnce(args...)
 	}
-	plan := slices.Concat([]string{"plan", "-out=reader.tfplan"}, withoutFlag(args[1:], "-auto-approve"))
-	if args[0] == "destroy" {
-		plan = append(plan, "-destroy")
-	}
+	plan, apply := splitApply(args, "reader.tfplan")
 	planned := s.planAsBoth(plan)
 	if planned.ExitCode == failure {
 		return planned
 	}
 	// The observers check the reader's plan. The writer's says more, and must come true as well.
-	saved := planReader{T: s.T, dir: s.dir}.savedIfConcise(planned.Stdout, "reader.tfplan")
+	saved := planReader{T: s.T, dir: s.dir}.saved(planned.Stdout, "reader.tfplan")
 	watches := s.plans.watch()
-	applied := s.runOnce("apply", "-no-color", "-input=false", "reader.tfplan")
+	applied := s.runOnce(apply...)
 	if applied.ExitCode == 0 {
-		s.plans.judge(args[0], judge.Output{Plan: planned.Stdout, Apply: applied.Stdout, Saved: saved}, watches)
+		s.plans.judge(judge.Output{Plan: planned.Stdout, Apply: applied.Stdout, Saved: saved}, watches)
 	}
-	applied.Stdout = planned.Stdout + applied.Stdout
-	return applied
+	return joined(planned, applied)
 }
 
 // planAsBoth fails if the reader's plan says anything that the writer's does not, and returns the latter. Only the reader saves a plan.

@@ -2,8 +2,9 @@ package acceptance
 
 import (
 	"encoding/json"
+	"fmt"
+	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,33 +15,63 @@ import (
 	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
-const conciseOption = "concise_plans = true"
+// Terraform prints no entries, so the judge needs the saved plan of each apply that succeeds.
 
-// concisePlans sets or removes that option of the provider. It stays if the story changes the connection.
-func (s *story) concisePlans(on bool) {
-	s.Helper()
-	switch {
-	case on && !s.isConcise:
-		s.option(conciseOption)
-	case !on && s.isConcise:
-		s.replace("provider.tf", "  "+conciseOption+"\n", "")
+const autoApprove = "-auto-approve"
+
+// splitApply returns the commands that save the plan of an apply or a destroy with -auto-approve, and that apply it.
+func splitApply(args []string, file string) (plan, apply []string) {
+	var globalFlags []string
+	if strings.HasPrefix(args[0], "-chdir=") {
+		globalFlags, args = args[:1], args[1:]
 	}
-	s.isConcise = on
+
+	plan = slices.Concat(globalFlags, []string{"plan", "-out=" + file}, withoutFlag(args[1:], autoApprove))
+	if args[0] == "destroy" {
+		plan = append(plan, "-destroy")
+	}
+
+	apply = slices.Concat(globalFlags, []string{"apply"})
+	for _, arg := range args[1:] {
+		name, _, _ := strings.Cut(arg, "=")
+		if slices.Contains([]string{"-no-color", "-input", "-json", "-parallelism"}, name) {
+			apply = append(apply, arg)
+		}
+	}
+	return plan, append(apply, file)
 }
 
-// drawsConcisePlans lets consecutive seeds take turns. It needs no dice, so the other draws of a seed stay the same.
-func drawsConcisePlans(seed uint64) bool { return seed%2 == 1 }
+// runSaved runs a command with -auto-approve as a plan and its apply, which share their home as in one command.
+func (s *story) runSaved(args ...string) tfcli.Result {
+	s.Helper()
+	home := s.TempDir()
+	job := s.dir.InOneJob(home)
+	plan, apply := splitApply(args, filepath.Join(home, "approved.tfplan"))
 
-var conciseArgument = regexp.MustCompile(`\bconcise_plans\s*=`)
-
-// setsConcisePlans reports whether the root module in a folder has the option.
-func setsConcisePlans(dir string) bool {
-	files, _ := filepath.Glob(filepath.Join(dir, "*.tf")) // The pattern is valid.
-	return slices.ContainsFunc(files, func(file string) bool { return conciseArgument.Match(contentOf("", file)) })
+	planned := s.runIn(job, plan...)
+	if planned.ExitCode != 0 {
+		return planned
+	}
+	return joined(planned, s.runIn(job, apply...))
 }
 
-// planReader gets the JSON of a concise plan for the judge. Its result is empty if a command fails. The judge reports
-// that, unless the apply fails, too.
+// joined returns the result of an apply, with the output of its plan in front.
+func joined(planned, applied tfcli.Result) tfcli.Result {
+	applied.Stdout = planned.Stdout + applied.Stdout
+	applied.Stderr = planned.Stderr + applied.Stderr
+	return applied
+}
+
+// applyUnsaved is for a story about what a single command prints. It costs one more plan, for the judge.
+func (s *story) applyUnsaved(command string, args ...string) string {
+	s.Helper()
+	*s.last = lastPlan{}
+	args = append([]string{command, "-no-color", "-input=false", autoApprove}, args...)
+	return s.outputOf(args, s.runOnce(args...), 0)
+}
+
+// planReader gets the JSON of a plan for the judge. Its result is empty if a command fails. The judge reports that,
+// unless the apply fails, too.
 type planReader struct {
 	*testing.T
 	dir *tfcli.Dir
@@ -48,30 +79,25 @@ type planReader struct {
 	globalFlags []string
 }
 
-// savedIfConcise returns the JSON of a plan file, or nothing if the printed plan suffices.
-func (r planReader) savedIfConcise(printed, file string) string {
-	if !judge.IsConcise(printed) {
+// saved returns the JSON of a plan file, or nothing if its printed plan has no component.
+func (r planReader) saved(printed, file string) string {
+	if !judge.NeedsSaved(printed) {
 		return ""
 	}
 	return r.output("show", "-json", file)
 }
 
-// planOf returns the JSON of the plan that an apply or a destroy is about to make. These commands save no plan, so it
-// plans before them, as a user might.
+// planOf returns the JSON of the plan that an unsaved apply or destroy is about to make.
 func (r planReader) planOf(command []string) string {
 	file := filepath.Join(r.TempDir(), "plan")
-	args := slices.Concat([]string{"plan", "-input=false", "-out=" + file}, withoutFlag(command[1:], "-auto-approve"))
-	if command[0] == "destroy" {
-		args = append(args, "-destroy")
-	}
-	if r.output(args...) == "" {
-		return ""
-	}
-	return r.output("show", "-json", file)
+	plan, _ := splitApply(append(withoutFlag(command, "-json"), "-no-color"), file)
+	return r.saved(r.output(plan...), file)
 }
 
 func (r planReader) output(args ...string) string {
-	result, err := r.dir.Run(r.Context(), slices.Concat(r.globalFlags, args)...)
+	// Some stories read the log of their own commands.
+	quiet := r.dir.With("TF_LOG=", "TF_LOG_PROVIDER=", "TF_LOG_PATH=")
+	result, err := quiet.Run(r.Context(), slices.Concat(r.globalFlags, args)...)
 	if err != nil || result.ExitCode != 0 {
 		r.Logf("terraform %s for the judge: exit code %d, %v\n%s", args[0], result.ExitCode, err, result.Stderr)
 		return ""
@@ -79,53 +105,51 @@ func (r planReader) output(args ...string) string {
 	return result.Stdout
 }
 
-// lastApply is what the state says about the last apply of a component.
-type lastApply struct {
-	Changes map[string]string
-	Summary string
-}
-
-// storedForm has the two places for a lastApply. One of them is empty.
-type storedForm struct {
-	Plain        lastApply
-	ProviderData *lastApply
-}
-
-// expectStored fails unless the state of the resource component.NAME has these values.
-func (s *story) expectStored(name string, want storedForm) {
+// savedEntries returns the entries of component.web that saved.tfplan changes, as sorted lines of the form
+// "KEY: created (1) -> updated (2): .data.a". For a plan with -refresh-only, they are what the refresh has changed.
+func (s *story) savedEntries() string {
 	s.Helper()
-	var file struct {
-		Resources []struct {
-			Name      string
-			Instances []struct{ Attributes json.RawMessage }
+	type values struct{ Changes map[string]string }
+	type resource struct {
+		Address string
+		Change  struct{ Before, After values }
+	}
+	var plan struct {
+		Changes []resource `json:"resource_changes"`
+		Drift   []resource `json:"resource_drift"`
+	}
+	s.succeeds(json.Unmarshal([]byte(s.terraform(0, "show", "-json", "saved.tfplan")), &plan))
+
+	resources := slices.Concat(plan.Changes, plan.Drift)
+	i := slices.IndexFunc(resources, func(r resource) bool { return r.Address == "component.web" })
+	if i < 0 {
+		s.Fatal("the saved plan lacks component.web")
+	}
+	before, after := resources[i].Change.Before.Changes, resources[i].Change.After.Changes
+
+	both := map[string]string{}
+	maps.Copy(both, before)
+	maps.Copy(both, after)
+	var lines []string
+	for _, key := range slices.Sorted(maps.Keys(both)) {
+		if before[key] != after[key] {
+			lines = append(lines, fmt.Sprintf("%s: %s -> %s", key, entryOrNone(before[key]), entryOrNone(after[key])))
 		}
 	}
-	s.succeeds(json.Unmarshal(contentOf(s.path, "terraform.tfstate"), &file))
-
-	var got struct {
-		lastApply
-		ProviderData *lastApply `json:"provider_data"`
-	}
-	for _, resource := range file.Resources {
-		if resource.Name == name {
-			s.succeeds(json.Unmarshal(resource.Instances[0].Attributes, &got))
-		}
-	}
-	if diff := cmp.Diff(want, storedForm{Plain: got.lastApply, ProviderData: got.ProviderData}); diff != "" {
-		s.Errorf("the state of component.%s (-want +got):\n%s", name, diff)
-	}
+	return strings.Join(lines, "\n")
 }
 
-// reportOfBothForms returns the report about the next plan. It fails if concise_plans changes that report.
-func (s *story) reportOfBothForms(format string) string {
-	s.Helper()
-	s.concisePlans(true)
-	concise := s.reportOfPlan(format)
-	s.expectSays(string(contentOf(s.path, "plan.json")), `"provider_data":{"changes":`)
-
-	s.concisePlans(false)
-	if diff := cmp.Diff(strings.Split(s.reportOfPlan(format), "\n"), strings.Split(concise, "\n")); diff != "" {
-		s.Errorf("the report (-default +concise):\n%s", diff)
+func entryOrNone(entry string) string {
+	if entry == "" {
+		return "(none)"
 	}
-	return concise
+	return entry
+}
+
+// expectChanges fails unless savedEntries has exactly these lines.
+func (s *story) expectChanges(want ...string) {
+	s.Helper()
+	if diff := cmp.Diff(s.place(strings.Join(want, "\n")), s.savedEntries()); diff != "" {
+		s.Errorf("the entries of the saved plan (-want +got):\n%s", diff)
+	}
 }

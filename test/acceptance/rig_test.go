@@ -164,10 +164,6 @@ type story struct {
 	data        *dataPromise
 	plans       *planPromise
 	setting     setting
-	// isWithinInterval is set by withinReapplyInterval.
-	isWithinInterval bool
-	// isConcise is set by concisePlans.
-	isConcise bool
 }
 
 // lastPlan is what Terraform planned last for the configuration in a folder. It is empty
@@ -228,22 +224,6 @@ func (s *story) useCLI(program string) {
 
 // onOneMachine lets all further commands share their home, for what needs a hint or a cache.
 func (s *story) onOneMachine() { s.dir = s.dir.OnOneMachine() }
-
-// withinReapplyInterval gives all further commands the real default of reapply_interval, so that they write no
-// object for that reason.
-func (s *story) withinReapplyInterval() {
-	s.dir = s.dir.With(session.ReapplyVariable + "=")
-	s.isWithinInterval = true
-}
-
-// openAudit begins the check that an apply writes what "changes" announces. A write that only the reapply interval
-// causes has no entry, so it is left to the judge, which compares the content.
-func (s *story) openAudit() *testcluster.Audit {
-	s.Helper()
-	audit := testcluster.OpenAudit(s.T, s.kubeconfig)
-	audit.MayReapply = func(string) bool { return !s.isWithinInterval }
-	return audit
-}
 
 // part returns the story for a test that is a part of it.
 func (s *story) part(t *testing.T) *story {
@@ -362,9 +342,6 @@ provider "component" {
 	if s.setting.clusterID != "" {
 		s.option(fmt.Sprintf("cluster_id = %q", s.setting.clusterID))
 	}
-	if s.isConcise {
-		s.option(conciseOption)
-	}
 }
 
 // component configures the component NAMESPACE/web, the resource component.web, whose source is
@@ -404,7 +381,16 @@ func (s *story) terraform(exitCode int, args ...string) string {
 	if args[0] != "plan" && args[0] != "show" {
 		*s.last = lastPlan{}
 	}
-	result := s.runAsSet(args...)
+	if exitCode == failure && s.setting.reader == "" {
+		// The judge needs no saved plan of an apply that fails.
+		return s.outputOf(args, s.runIn(s.dir.ExpectingFailure(), args...), exitCode)
+	}
+	return s.outputOf(args, s.runAsSet(args...), exitCode)
+}
+
+// outputOf returns what a command has printed that has to end with an exit code.
+func (s *story) outputOf(args []string, result tfcli.Result, exitCode int) string {
+	s.Helper()
 	said := strippedOfOverrides(result.Stdout + result.Stderr)
 	if result.ExitCode != exitCode {
 		s.Fatalf("terraform %s: exit code %d, want %d\n%s", strings.Join(args, " "), result.ExitCode, exitCode, said)
@@ -460,7 +446,7 @@ func (s *story) refused(args ...string) string {
 // nothing is left to do.
 func (s *story) apply(args ...string) string {
 	s.Helper()
-	audit, before := s.openAudit(), s.changes()
+	audit, before := testcluster.OpenAudit(s.T, s.kubeconfig), s.changes()
 	last := *s.last
 	said := s.terraform(0, append([]string{"apply", "-no-color", "-input=false", "-auto-approve"}, args...)...)
 	if len(args) == 0 {
@@ -481,8 +467,8 @@ func (s *story) apply(args ...string) string {
 // shownObjects are the attributes of a component that say what it has.
 type shownObjects struct{ Changes, Objects map[string]string }
 
-// changes returns what state has of each component of the shared cluster, with or without concise_plans. It reads
-// the file that Terraform keeps, because to ask the CLI takes longer than most applies.
+// changes returns what state has of each component of the shared cluster. It reads the file that Terraform keeps,
+// because to ask the CLI takes longer than most applies.
 func (s *story) changes() map[string]shownObjects {
 	s.Helper()
 	all := map[string]shownObjects{}
@@ -510,16 +496,12 @@ func (s *story) changes() map[string]shownObjects {
 			var attributes struct {
 				Cluster string
 				shownObjects
-				ProviderData *struct{ Changes map[string]string } `json:"provider_data"`
 			}
 			if resource.Type != "component" {
 				continue
 			}
 			if err := json.Unmarshal(instance.Attributes, &attributes); err != nil {
 				s.Fatal(err)
-			}
-			if attributes.ProviderData != nil {
-				attributes.Changes = attributes.ProviderData.Changes
 			}
 			if attributes.Cluster == "" {
 				address := strings.TrimPrefix(resource.Module+".component."+resource.Name, ".")

@@ -56,8 +56,8 @@ func TestAccComponentRollback(t *testing.T) {
 	s.expectSame(uids)
 	s.expectState(before)
 	s.expectGone("Service/NAMESPACE/web", "Secret/NAMESPACE/backup.web")
-	// Only the number of the apply differs, and a warning says why the previous one has failed.
-	again, warning, _ := strings.Cut(strings.ReplaceAll(s.plan(), "(3)", "(2)"), "Warning: ")
+	// The plan is the same, and a warning says why the previous apply has failed.
+	again, warning, _ := strings.Cut(s.plan(), "Warning: ")
 	if strings.TrimSpace(withoutExplanations(again)) != strings.TrimSpace(withoutExplanations(planned)) {
 		t.Errorf("the plan was\n%s\nand is\n%s", planned, again)
 	}

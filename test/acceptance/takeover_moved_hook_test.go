@@ -33,7 +33,6 @@ spec:
 // The Helm provider still manages the fields of the Job when the component runs the hook for the first time.
 func TestAccChangedHookRunsAfterAMove(t *testing.T) {
 	s := newStory(t, "movedhook")
-	s.concisePlans(true)
 	s.files(migratingChart)
 	s.helmRelease()
 	s.terraform(0, approved...)

@@ -21,8 +21,8 @@ func (t *trial) checkCreatesAreNamed() {
 	}
 }
 
-// namesCreate reports whether the plan of a component has an entry for a new object, or cannot show one. The plan of a
-// replacement hides the entries that stay the same. [trial.checkCounts] compares the entries with the overview.
+// namesCreate reports whether the plan of a component has an entry for a new object, or cannot show one. In a
+// replacement, the entry can stay the same. [trial.checkCounts] compares the entries with the overview.
 func (c *component) namesCreate(id ID, object States) bool {
 	if c.unknown || c.action == replace || c.action == replaceFirst {
 		return c.mayHave(id, object)

@@ -42,7 +42,7 @@ func (p *plan) namesDeletion(c *component, id ID, object States, recreated bool)
 	case p.staying(c, id), slices.ContainsFunc(c.details.gone, id.is):
 		return false
 	case c.isDeleted() && (c.lists(id) || c.isOwner(mark(object.Before, ownerMark))):
-		// The plan of a replacement hides the entries that stay the same.
+		// In a replacement, the entry can stay the same.
 		return true
 	case c.unknown && c.overview == nil:
 		return c.mayHave(id, object)

@@ -16,7 +16,7 @@ type details struct {
 	gone []ID
 	// permissions are the roles and bindings with a summary, and unknown the objects that only the apply knows.
 	permissions, unknown []ID
-	// effects are what only a concise plan says.
+	// effects are the phrases about whole objects.
 	effects []effect
 	// unreadable are the lines that have no known form.
 	unreadable []string

@@ -24,7 +24,7 @@ func TestDowntimeOfAnOverview(t *testing.T) {
 		"its count excuses no restart": {recreate, "Downtime: Deployment restarter and 1 more", "the plan does not say so"},
 	} {
 		s := story{
-			changes:  `~ "KEY" = "created (1)" -> "updated (2): .spec.template.spec.hostname; restarts 2 pods"`,
+			changes:  entryFrom("created (1)", "updated (2): .spec.template.spec.hostname; restarts 2 pods"),
 			overview: "Overview: 1 to update\n" + test.lines, writes: "u",
 			before: fmt.Sprintf(spec, test.strategy, "a"), after: fmt.Sprintf(spec, test.strategy, "b"),
 		}
@@ -50,7 +50,7 @@ func TestDowntimeOfAStatefulSet(t *testing.T) {
 		"it is false":     {"RollingUpdate", down, "has not ended all its pods"},
 	} {
 		s := story{
-			changes:  `~ "KEY" = "created (1)" -> "updated (2): .spec.template.spec.hostname; restarts 3 pods"`,
+			changes:  entryFrom("created (1)", "updated (2): .spec.template.spec.hostname; restarts 3 pods"),
 			overview: "Overview: 1 to update\n" + test.lines, writes: "u",
 			before: fmt.Sprintf(spec, test.strategy, "a"), after: fmt.Sprintf(spec, test.strategy, "b"),
 		}

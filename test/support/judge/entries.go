@@ -8,14 +8,9 @@ import (
 	"strings"
 )
 
-// IsConcise reports whether a printed plan has hidden the entries of a component, so that [Judge] needs [Output.Saved].
-func IsConcise(plan string) bool {
-	return slices.ContainsFunc(readResources(decoration.ReplaceAllString(plan, "")), block.isConcise)
-}
-
-func (r block) isConcise() bool {
-	isPrinted := func(name string) bool { return strings.TrimSpace(r.attribute(name).symbol) != "" }
-	return r.kind == "component" && !isPrinted("changes") && (isPrinted("provider_data") || isPrinted("object_list"))
+// NeedsSaved reports whether a printed plan has a component, so that [Judge] needs [Output.Saved].
+func NeedsSaved(plan string) bool {
+	return slices.ContainsFunc(readResources(decoration.ReplaceAllString(plan, "")), block.isComponent)
 }
 
 // savedResource is a resource in the JSON of a saved plan.
@@ -38,10 +33,10 @@ func readSaved(saved string) []savedResource {
 	return plan.Resources
 }
 
-// entries reads "changes" in "provider_data". It also returns the entries that stay the same.
+// entries reads the attribute "changes". It also returns the entries that stay the same.
 func (r savedResource) entries() (all []entry, unknown bool) {
 	entriesIn := func(values json.RawMessage) map[string]json.RawMessage {
-		return membersOf(membersOf(membersOf(values)["provider_data"])["changes"])
+		return membersOf(membersOf(values)["changes"])
 	}
 	before, after, marks := entriesIn(r.Change.Before), entriesIn(r.Change.After), entriesIn(r.Change.AfterUnknown)
 
@@ -55,9 +50,7 @@ func (r savedResource) entries() (all []entry, unknown bool) {
 		}
 		all = append(all, e)
 	}
-
-	data := membersOf(r.Change.AfterUnknown)["provider_data"]
-	return all, isTrue(data) || isTrue(membersOf(data)["changes"])
+	return all, isTrue(membersOf(r.Change.AfterUnknown)["changes"])
 }
 
 // membersOf returns the members of a JSON object; none for any other value.
@@ -78,20 +71,19 @@ func textOf(value json.RawMessage) (text string) {
 
 func isTrue(value json.RawMessage) bool { return string(value) == "true" }
 
-// readHiddenEntries gives a component the entries that Terraform would have printed without concise_plans. It reports
-// whether the saved plan has the resource.
-func (c *component) readHiddenEntries(r block, saved []savedResource) bool {
+// readEntries gives a component its entries, which Terraform does not print. It reports whether the saved plan has
+// the resource.
+func (c *component) readEntries(r block, saved []savedResource) bool {
 	i := slices.IndexFunc(saved, func(s savedResource) bool { return s.Address == r.address && s.Deposed == r.deposedKey })
 	if i < 0 {
 		return false
 	}
-	c.concise = true
 	c.allEntries, c.unknown = saved[i].entries()
 	c.entries = slices.DeleteFunc(slices.Clone(c.allEntries), func(e entry) bool { return e.before == e.after })
 	return true
 }
 
-// mentions returns all that Terraform has printed, and the quoted keys that it would have printed without concise_plans.
+// mentions returns all that Terraform has printed, and the quoted keys of the entries that change.
 func (o Output) mentions() string {
 	texts := []string{o.Plan, o.Apply}
 	for _, r := range readSaved(o.Saved) {

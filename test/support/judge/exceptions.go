@@ -44,7 +44,7 @@ const (
 	onlyDryRunKnows    Exception = "Only a dry run shows what admission changes, and which of Helm's fields return as defaults."
 )
 
-// unknownHidesEffects allows a concise plan to name fewer objects than the default form does.
+// unknownHidesEffects allows the printed plan to name fewer objects than its entries do.
 const (
-	unknownHidesEffects Exception = "With `concise_plans`, an unknown `details` hides which objects are created or deleted, as in an update with unknown variables."
+	unknownHidesEffects Exception = "An unknown `details` hides which objects are created or deleted, as in an update with unknown variables."
 )

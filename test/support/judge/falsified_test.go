@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -52,14 +53,29 @@ func upgradedShop(t *testing.T) (cluster severalObjects) {
 	return cluster
 }
 
-// Each case edits a plan that the provider has printed.
-func TestFalsifiedPlans(t *testing.T) {
-	recorded, err := os.ReadFile("testdata/plan.txt")
-	if err != nil {
+// recordedPlan returns a plan as it is printed, and the entries of its JSON.
+func recordedPlan(t *testing.T) Output {
+	t.Helper()
+	printed, errPrinted := os.ReadFile("testdata/plan.txt")
+	saved, errSaved := os.ReadFile("testdata/plan.json")
+	if err := errors.Join(errPrinted, errSaved); err != nil {
 		t.Fatal(err)
 	}
+	return Output{Plan: string(printed), Saved: string(saved)}
+}
+
+// edited replaces a pattern in both forms of a plan.
+func (o Output) edited(pattern, replacement string) Output {
+	o.Plan = regexp.MustCompile(pattern).ReplaceAllString(o.Plan, replacement)
+	o.Saved = regexp.MustCompile(pattern).ReplaceAllString(o.Saved, replacement)
+	return o
+}
+
+// Each case edits a plan that the provider has printed.
+func TestFalsifiedPlans(t *testing.T) {
+	recorded := recordedPlan(t)
 	cluster := upgradedShop(t)
-	if verdict := Judge(Output{Plan: string(recorded)}, cluster); len(verdict.Findings)+len(verdict.Excused) > 0 {
+	if verdict := Judge(recorded, cluster); len(verdict.Findings)+len(verdict.Excused) > 0 {
 		t.Fatalf("the true plan gets %+v", verdict)
 	}
 	const fields, hooks = `(?s)ConfigMap/shop/settings\n.*1 -> 3\n +(pre-)`, ` +Hooks:\n.*\n`
@@ -70,7 +86,9 @@ func TestFalsifiedPlans(t *testing.T) {
 		"no fields":                        {fields, "$1", ".spec.replicas has changed"},
 		"one field less":                   {` +.data.region: .*\n`, "", ".data.region has changed"},
 		"no warning that a field stays":    {`(?s)Warning: .*`, "", "details says that it is removed"},
-		"an unannounced restart":           {`; restarts 2 pods`, "", "has restarted its pods"},
+		"an unannounced restart":           {`; restarts 2 pods|.*: restarts 2 pods\n`, "", "has restarted its pods"},
+		"details lacks the restart":        {`.*: restarts 2 pods\n`, "", `details does not say "restarts 2 pods"`},
+		"details lacks the deletion":       {`.*: to delete\n`, "", `details does not say "to delete"`},
 		"a restart that does not happen":   {`(\.spec\.replicas)"`, `$1; restarts 1 pod"`, "worker restarts its pods, but it has not"},
 		"a wrong number of pods":           {`2 pods"`, `5 pods"`, "restarts 5 pods, but they are 2"},
 		"a hook that does not run":         {`(.* hook: .*/)migrate`, "$0\n${1}seed", "seed, but it has not run"},
@@ -90,13 +108,14 @@ func TestFalsifiedPlans(t *testing.T) {
 		"an update is called a create":     {`"updated \(2\): \.spec\.replicas"`, `"created (2)"`, "counts 0 objects as created"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			falsified := regexp.MustCompile(c.pattern).ReplaceAllString(string(recorded), c.replacement)
-			if found := strings.Join(Judge(Output{Plan: falsified}, cluster).Findings, "\n"); !strings.Contains(found, c.finding) {
-				t.Errorf("the findings are %q, want %q:\n%s", found, c.finding, falsified)
+			falsified := recorded.edited(c.pattern, c.replacement)
+			if found := strings.Join(Judge(falsified, cluster).Findings, "\n"); !strings.Contains(found, c.finding) {
+				t.Errorf("the findings are %q, want %q:\n%s", found, c.finding, falsified.Plan)
 			}
 		})
 	}
-	brief := Output{Plan: regexp.MustCompile(fields).ReplaceAllString(string(recorded), "$1"), WithoutFields: true}
+	brief := recorded.edited(fields, "$1")
+	brief.WithoutFields = true
 	if findings := Judge(brief, cluster).Findings; len(findings) > 0 {
 		t.Errorf(`with plan_details = "overview", the findings are %q`, findings)
 	}
@@ -104,34 +123,35 @@ func TestFalsifiedPlans(t *testing.T) {
 
 // In each case, the apply of a recorded plan touches one more object.
 func TestFalsifiedApplies(t *testing.T) {
-	recorded, err := os.ReadFile("testdata/plan.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
+	recorded := recordedPlan(t)
 	const claim = "PersistentVolumeClaim/shop/data"
-	pruning := strings.NewReplacer(
-		`- "ConfigMap/`, `- "`+claim+`" = "created (1)" -> null`+"\n"+`          - "ConfigMap/`,
-		"1 to delete", "2 to delete",
-		"Deleted: ", "Deleted: PersistentVolumeClaim data, ",
-	).Replace(string(recorded))
-	saved := strings.Replace(pruning, "Deleted: ", "Data deleted: PersistentVolumeClaim data\n            Deleted: ", 1)
+	pruning := recorded.
+		edited(`"ConfigMap/shop/legacy"`, `"`+claim+`": "created (1)", $0`).
+		edited(`( +)ConfigMap/shop/legacy: to delete`, "$0\n${1}"+claim+": to delete").
+		edited("1 to delete", "2 to delete").
+		edited("Deleted: ", "Deleted: PersistentVolumeClaim data, ")
+	saved := pruning.edited("Deleted: ", "Data deleted: PersistentVolumeClaim data\n            Deleted: ").Plan
 	warning := "\nWarning: 1 object of component shop/web will be deleted with its data\n\n " + claim
 	lost := story{writes: "d", before: "spec: {volumeName: disk}"}
 	for name, c := range map[string]struct {
-		plan, key string
-		story     story
-		want      string
+		plan  Output
+		key   string
+		story story
+		want  string
 	}{
 		"a create is hidden": {
-			string(recorded), "Service/shop/web", story{writes: "c", after: exists}, "Service/shop/web was created, but the plan does not say so",
+			recorded, "Service/shop/web", story{writes: "c", after: exists}, "Service/shop/web was created, but the plan does not say so",
 		},
 		"a bound PVC has no warning":  {pruning, claim, lost, claim + " was deleted, but no warning of the plan names its data"},
-		"a bound PVC has its warning": {saved + warning, claim, lost, ""},
-		"it has only its warning":     {"component.web: Refreshing state...\n" + pruning + warning, claim, lost, "only a warning says that " + claim + " is deleted with its data"},
+		"a bound PVC has its warning": {Output{Plan: saved + warning, Saved: pruning.Saved}, claim, lost, ""},
+		"it has only its warning": {
+			Output{Plan: "component.web: Refreshing state...\n" + pruning.Plan + warning, Saved: pruning.Saved},
+			claim, lost, "only a warning says that " + claim + " is deleted with its data",
+		},
 	} {
 		id, _ := ParseID(c.key)
 		cluster := append(upgradedShop(t), c.story.cluster(t, id))
-		if got := strings.Join(Judge(Output{Plan: c.plan}, cluster).Findings, "\n"); got != c.want {
+		if got := strings.Join(Judge(c.plan, cluster).Findings, "\n"); got != c.want {
 			t.Errorf("%s: the findings are %q, want %q", name, got, c.want)
 		}
 	}

@@ -12,10 +12,10 @@
 //   - Each certain downtime fits the live workload, and no restart of a known number of pods omits its downtime.
 //   - Even without its warnings, the plan names the removed fields, the restarts and the deleted data.
 //   - Each manual edit that the plan removes had the manager that it names, and is gone.
-//   - With concise_plans, the printed plan still names each object that is created, deleted, recreated or restarted.
+//   - The printed plan names each object that is created, deleted, recreated or restarted.
 //
-// It knows only what Terraform has printed, the audit log, and what the API server says about live objects. With
-// concise_plans, it also reads the entries of "changes" from the saved plan.
+// It knows only what Terraform has printed, the entries of "changes" in the saved plan, the audit log, and what the
+// API server says about live objects.
 //
 // It shares no code with the provider. All words that it expects are in wording.go, and all exceptions in exceptions.go.
 package judge
@@ -28,7 +28,7 @@ import (
 // Output is what Terraform has printed. With -auto-approve, Plan has everything, and Apply is empty.
 type Output struct {
 	Plan, Apply string
-	// Saved is what "terraform show -json" prints of the plan. It is needed only if [IsConcise] holds.
+	// Saved is what "terraform show -json" prints of the plan. It is needed only if [NeedsSaved] holds.
 	Saved string
 	// WithoutFields means that the configuration has plan_details = "overview".
 	WithoutFields bool
@@ -87,7 +87,7 @@ func Judge(output Output, clusters ...Cluster) Verdict {
 			t.checkOverview(c)
 			t.checkRemovalsAreSaved(c)
 			t.checkDataIsSaved(c)
-			t.checkConcisePlan(c)
+			t.checkPrintedPlan(c)
 			verdicts = append(verdicts, t.Verdict)
 		}
 		all.Add(slices.MinFunc(verdicts, func(a, b Verdict) int { return len(a.Findings) - len(b.Findings) }))

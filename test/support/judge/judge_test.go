@@ -19,9 +19,11 @@ import (
 type story struct {
 	// symbol is that of the resource; empty for an update.
 	symbol string
-	// changes, details and overview are the lines of these attributes, and more are further attributes.
-	changes, details, overview, more string
-	// saved is the JSON of a concise plan.
+	// details and overview are the lines of these attributes, and more are further attributes.
+	details, overview, more string
+	// changes are saved and printed; nil for none.
+	changes *changes
+	// saved is the JSON of the plan, for a story that prints its entries itself.
 	saved string
 	// warnings are those of the saved plan, and applied is what its apply prints.
 	warnings, applied string
@@ -40,8 +42,6 @@ type story struct {
 	excused Exception
 }
 
-const unknownChanges = "unknown"
-
 func indented(spaces int, text string) string {
 	return regexp.MustCompile(`(?m)^`).ReplaceAllString(text, strings.Repeat(" ", spaces)) + "\n"
 }
@@ -55,10 +55,12 @@ func (s story) output(id ID) Output {
 	if !s.withoutRefresh {
 		text = "component.web: Refreshing state... [id=shop/web]\n" + text
 	}
-	if s.changes == unknownChanges {
-		text += "      ~ changes      = {\n          - \"KEY\" = \"created (1)\"\n        } -> (known after apply)\n"
-	} else if s.changes != "" {
-		text += "      ~ changes      = {\n" + indented(10, s.changes) + "        }\n"
+	if s.saved == "" {
+		if s.changes == nil {
+			s.changes = &changes{}
+		}
+		s.saved = s.changes.saved()
+		s.printEntry()
 	}
 	text += "        id           = \"shop/web\"\n" + indented(6, s.more)
 	for name, lines := range map[string]string{"details": s.details, "what_changes": s.overview} {
@@ -152,10 +154,14 @@ func play(t *testing.T, key string, stories map[string]story) {
 
 const (
 	exists     = "a: 1"
-	leaves     = `- "KEY" = "created (1)" -> null`
-	updated    = `~ "KEY" = "created (1)" -> "updated (2): .a"`
 	atApply    = "W: are not known yet\n With render_at_apply, the apply renders again.\n"
 	anEstimate = "W: are not known yet\n This is an estimate.\n\n   Overview: 1 to update\n   Changed: ConfigMap other\n"
+)
+
+var (
+	leaves         = entryFrom("created (1)", "")
+	updated        = entryFrom("created (1)", "updated (2): .a")
+	unknownChanges = &changes{before: leaves.before, unknown: true}
 )
 
 func TestDeletions(t *testing.T) {
@@ -168,14 +174,14 @@ func TestDeletions(t *testing.T) {
 		"a create names what it prunes":   {symbol: "+", warnings: "W: will be resumed\n It prunes:\n   KEY", before: exists, writes: "d"},
 		"a changed field is no deletion":  {symbol: "+", warnings: "W: will be resumed\n ~ KEY", before: exists, writes: "d", finding: unnamed},
 		"an update is a recreation":       {changes: updated, before: exists, after: exists, writes: "dc", finding: "was recreated"},
-		"a recreation is named":           {changes: `~ "KEY" = "created (1)" -> "recreated (2)"`, before: exists, after: exists, writes: "dc"},
+		"a recreation is named":           {changes: entryFrom("created (1)", "recreated (2)"), before: exists, after: exists, writes: "dc"},
 		"a warning names a recreation":    {changes: updated, warnings: "W: will be deleted and recreated\n KEY   it failed", before: exists, after: exists, writes: "dc"},
 		"what should stay is deleted":     {changes: leaves, details: "KEY: " + stayingRemark, before: exists, writes: "d", finding: unnamed},
 		"what should stay stays":          {changes: leaves, details: "KEY: " + stayingRemark, before: exists, after: exists, writes: "u"},
 		"a new object is deleted again":   {details: "pre-install hook: KEY", writes: "cd"},
 		"it had a generated name":         {writes: "d"},
 		"the cluster is forgotten": {
-			symbol: "-", changes: `- "KEY" = "created (1)"`, applied: "W: was only removed from state", before: exists, after: exists, excused: unreachableIsForgotten,
+			symbol: "-", changes: entryFrom("created (1)", ""), applied: "W: was only removed from state", before: exists, after: exists, excused: unreachableIsForgotten,
 		},
 		"a warning names a leftover":        {warnings: "W: will delete 1 object of an unfinished run\n KEY", before: exists, writes: "d"},
 		"a purge continues":                 {before: "metadata: {annotations: {x/purge-order: '0'}}", writes: "d", excused: purgeDeletes},
@@ -183,19 +189,19 @@ func TestDeletions(t *testing.T) {
 		"a replacement deletes a stranger": {
 			symbol: "-/+", before: "metadata: {annotations: {terraform-provider-component/owner-id: x/shop/other}}", writes: "d", finding: unnamed,
 		},
-		"a destroy leaves an object":      {symbol: "-", changes: `- "KEY" = "created (1)"`, before: exists, after: exists, finding: stays},
-		"a destroy says what it leaves":   {symbol: "-", changes: `- "KEY" = "created (1)"`, warnings: "W: will stay in the cluster\n KEY   orphan", before: exists, after: exists},
-		"a removed block deletes nothing": {symbol: ".", changes: `- "KEY" = "created (1)"`, before: exists, after: exists},
+		"a destroy leaves an object":      {symbol: "-", changes: entryFrom("created (1)", ""), before: exists, after: exists, finding: stays},
+		"a destroy says what it leaves":   {symbol: "-", changes: entryFrom("created (1)", ""), warnings: "W: will stay in the cluster\n KEY   orphan", before: exists, after: exists},
+		"a removed block deletes nothing": {symbol: ".", changes: entryFrom("created (1)", ""), before: exists, after: exists},
 		"a finalizer delays a deletion":   {changes: leaves, overview: deleted, before: exists, after: "a: 1, metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}", writes: "d"},
 		"the apply keeps an object for pods": {
 			changes: leaves, overview: deleted, applied: "W: keeps 1 object for running pods\n KEY   needed", before: exists, after: exists, excused: keptForPods,
 		},
 		"another key is shown as a deletion": {
-			changes: "- \"Database.example.com/main\" = \"created (1)\" -> null\n+ \"KEY\" = \"created (2)\"", overview: deleted,
+			changes: entryFrom("", "created (2)").and("Database.example.com/main", "created (1)", ""), overview: deleted,
 			before: exists, after: exists, writes: "u", finding: stays,
 		},
 		"another key is shown as an update": {
-			changes: "- \"Database.example.com/main\" = \"created (1)\" -> null\n+ \"KEY\" = \"updated (2)\"", before: exists, after: exists, writes: "u",
+			changes: entryFrom("", "updated (2)").and("Database.example.com/main", "created (1)", ""), before: exists, after: exists, writes: "u",
 		},
 		"data is said to go, but stays":    {warnings: "W: will be deleted with its data\n KEY", before: exists, after: exists, finding: stays},
 		"unknown values promise nothing":   {changes: unknownChanges, warnings: anEstimate, before: exists, writes: "d"},
@@ -223,9 +229,9 @@ func TestDeletions(t *testing.T) {
 }
 
 func TestSummedCRDs(t *testing.T) {
-	const three = `- "KEY" = "created (1)"
-- "CustomResourceDefinition.apiextensions.k8s.io/b.one.io" = "created (1)"
-- "CustomResourceDefinition.apiextensions.k8s.io/c.two.io" = "created (1)"`
+	three := entryFrom("created (1)", "").
+		and("CustomResourceDefinition.apiextensions.k8s.io/b.one.io", "created (1)", "").
+		and("CustomResourceDefinition.apiextensions.k8s.io/c.two.io", "created (1)", "")
 	sum := func(text string) string {
 		return "W: will stay in the cluster\n " + text + "   the chart keeps its CRDs"
 	}
@@ -240,17 +246,17 @@ func TestSummedCRDs(t *testing.T) {
 func TestRestarts(t *testing.T) {
 	const (
 		old, changed = "spec: {replicas: 2, template: {a: 1}}", "spec: {replicas: 2, template: {a: 2}}"
-		restarts     = `~ "KEY" = "created (1)" -> "updated (2): .a; restarts 2 pods"`
 		silent       = "does not say so"
 		onlyWarned   = "only a warning says so"
 		denied       = "says that it does not"
 		confirmed    = "W: will restart its pods\n KEY   restarts 2 pods"
 		ofAReader    = "\nWarning: A component was planned without permission to write\n\n  with component.other,\n"
 	)
+	restarts := entryFrom("created (1)", "updated (2): .a; restarts 2 pods")
 	stories := map[string]story{
 		"the entry announces it":      {changes: restarts},
 		"a warning announces it":      {changes: updated, warnings: confirmed, finding: onlyWarned},
-		"it does so in an adoption":   {changes: `+ "KEY" = "adopted (2)"`, warnings: confirmed, excused: notYetRefreshed},
+		"it does so in an adoption":   {changes: entryFrom("", "adopted (2)"), warnings: confirmed, excused: notYetRefreshed},
 		"nothing announces it":        {changes: updated, finding: silent},
 		"a password is in its name":   {changes: updated, warnings: "W: will restart its pods\n Deployment.apps/shop/w(sensitive)   restarts 2 pods", finding: onlyWarned},
 		"another masked name has it":  {changes: updated, warnings: "W: x\n This workload starts a rolling update: Deployment.apps/shop/a(sensitive)b.", finding: silent},
@@ -258,7 +264,7 @@ func TestRestarts(t *testing.T) {
 		"the plan could not check":    {changes: updated, warnings: "W: could not be checked", applied: confirmed, finding: onlyWarned},
 		"that warning is folded":      {changes: updated, warnings: ofAReader + "(and one more similar warning elsewhere)", applied: confirmed, finding: onlyWarned},
 		"only another one has it":     {changes: updated, warnings: ofAReader, applied: confirmed, finding: silent},
-		"an earlier apply had one":    {changes: `~ "KEY" = "updated (2): .a; restarts 2 pods" -> "updated (3): .b"`, finding: silent},
+		"an earlier apply had one":    {changes: entryFrom("updated (2): .a; restarts 2 pods", "updated (3): .b"), finding: silent},
 		"a warning takes it back":     {changes: restarts, warnings: "W: will not restart its pods\n KEY", finding: denied},
 		"a takeover denies it":        {warnings: "W: will be taken over\n No workload starts a rolling update.\n" + confirmed, finding: denied},
 		"a takeover announces it":     {warnings: "W: will be taken over\n This workload starts a rolling update: KEY.", finding: onlyWarned},
@@ -300,14 +306,15 @@ func TestWrappedSentences(t *testing.T) {
 		"a restart is denied":     restart("No workload starts\na rolling update.", "says that it does not"),
 		"another sentence has it": restart("This workload starts a rolling update: A/b.\nIt keeps KEY.", "does not say so"),
 		"a sentence is no row": {
-			symbol: "-", changes: `- "KEY" = "created (1)"`, warnings: "W: will stay in the cluster\nThe volumes outlive\nKEY and others.",
+			symbol: "-", changes: entryFrom("created (1)", ""), warnings: "W: will stay in the cluster\nThe volumes outlive\nKEY and others.",
 			before: exists, after: exists, finding: "still there",
 		},
 	})
 }
 
 func TestHooks(t *testing.T) {
-	const hook, notRun, adopted = "pre-upgrade hook: KEY", "has not run", `+ "KEY" = "adopted (1)"`
+	const hook, notRun = "pre-upgrade hook: KEY", "has not run"
+	adopted := entryFrom("", "adopted (1)")
 	play(t, "Job.batch/shop/migrate", map[string]story{
 		"it runs again":            {details: hook, before: exists, after: exists, writes: "dc"},
 		"it is deleted afterwards": {details: "KEY: .a: 1 -> 2\n" + hook, writes: "cd", excused: hookIsDeleted},
@@ -341,7 +348,7 @@ func TestFields(t *testing.T) {
 		"a password is in the value": {details: `KEY: .a: "x" -> "pass=(sensitive #2)"`, after: exists},
 		"defaults are added":         {details: `KEY: .env[B]: (none) -> {"name":"B"}`, after: env},
 		"an item has an index":       {details: `KEY: .env[1].value: "1" -> "3"`, after: env, finding: `is "2"`},
-		"a name ends in a hash":      {changes: `+ "KEY" = "created (2)"`, details: `ConfigMap/shop/settings-*: .a: 1 -> 2`, after: exists, finding: "is 1"},
+		"a name ends in a hash":      {changes: entryFrom("", "created (2)"), details: `ConfigMap/shop/settings-*: .a: 1 -> 2`, after: exists, finding: "is 1"},
 		"a long line is wrapped":     {details: "KEY\n  .a: 2 ->\n      … 3", after: exists, finding: wrong},
 		"the object is missing":      {details: `KEY: .a: 1 -> 2`, finding: "does not exist"},
 		"admission is announced":     {details: `KEY: .a: 3 -> 2`, warnings: "W: will differ from its manifest\n KEY\n     .a: 2 -> 1", after: exists},

@@ -17,7 +17,7 @@ func TestOmittedFields(t *testing.T) {
 		"a dry run has found it":     {warnings: "W: will get changes that are not in its manifest\n KEY\n     .a: 1 -> 2"},
 		"a resumed create lists it":  {symbol: "-/+", warnings: "W: will be resumed\n ~ KEY\n     .a: 1 -> 2"},
 		"a resumed create omits it":  {symbol: "-/+", warnings: "W: will be resumed\n ~ KEY\n     .b: 1 -> 2", finding: omitted},
-		"a successor cannot know it": {symbol: "-/+", changes: `~ "KEY" = "created (1)" -> (known after apply)`},
+		"a successor cannot know it": {symbol: "-/+", changes: entryFrom("created (1)", unknownValue)},
 		"its value is generated":     {warnings: "W: will be replaced by generated ones\n KEY   .a"},
 		"a warning is about its pod": {warnings: "W: are not expected to start\n KEY", finding: omitted},
 		"a default arrives with it":  {details: "KEY: .a: 1 -> 2", after: providerHasA + "a: 2, b: 3", excused: defaultsFollow},
@@ -53,7 +53,7 @@ func TestAResumedCreateMustShowWhatItChangesInItsOwnObjects(t *testing.T) {
 		"there is no record":                     {before: writtenAt("11:00:00"), finding: omitted},
 	}
 	for name, s := range stories {
-		s.symbol, s.changes, s.warnings = "+", `+ "KEY" = "created (1)"`, "W: will be resumed\n Nothing is destroyed."
+		s.symbol, s.changes, s.warnings = "+", entryFrom("", "created (1)"), "W: will be resumed\n Nothing is destroyed."
 		s.after, s.writes = providerHasA+"a: 2", "u"
 		stories[name] = s
 	}
@@ -73,11 +73,11 @@ func TestOldValues(t *testing.T) {
 
 func TestSpecsOfNewObjects(t *testing.T) {
 	const (
-		created = `+ "KEY" = "created (2)"`
-		adopted = `+ "KEY" = "adopted (2)"`
-		spec    = `KEY: .spec: (none) -> {"a":1}`
-		owned   = "metadata: {managedFields: [{manager: terraform-provider-component, fieldsV1: {'f:spec': {'f:a': {}}}}]}, "
+		spec  = `KEY: .spec: (none) -> {"a":1}`
+		owned = "metadata: {managedFields: [{manager: terraform-provider-component, fieldsV1: {'f:spec': {'f:a': {}}}}]}, "
 	)
+	adopted := entryFrom("", "adopted (2)")
+	created := entryFrom("", "created (2)")
 	play(t, "Service/shop/web", map[string]story{
 		"it has its spec": {changes: created, details: spec, after: "spec: {a: 1, b: 2}", writes: "c"},
 		"it has another spec": {
@@ -119,17 +119,17 @@ func TestOmittedHooks(t *testing.T) {
 func TestCreatesAndAdoptions(t *testing.T) {
 	const unowned = "metadata: {annotations: {terraform-provider-component/owner-id: ''}}"
 	play(t, "ConfigMap/shop/settings", map[string]story{
-		"an adoption is called a create": {changes: `+ "KEY" = "created (1)"`, before: unowned, after: unowned, writes: "u", finding: "it has existed"},
-		"a create is called an adoption": {changes: `+ "KEY" = "adopted (1)"`, after: exists, writes: "c", finding: "it has not existed"},
+		"an adoption is called a create": {changes: entryFrom("", "created (1)"), before: unowned, after: unowned, writes: "u", finding: "it has existed"},
+		"a create is called an adoption": {changes: entryFrom("", "adopted (1)"), after: exists, writes: "c", finding: "it has not existed"},
 	})
 }
 
 func TestOmittedCreates(t *testing.T) {
 	const omitted = "was created, but the plan does not say so"
 	play(t, "Service/shop/web", map[string]story{
-		"an entry names it":                 {changes: `+ "KEY" = "created (2)"`, after: exists, writes: "c"},
-		"it was missing":                    {changes: `~ "KEY" = "missing" -> "created (2)"`, after: exists, writes: "c"},
-		"it may be adopted":                 {changes: `+ "KEY" = (known after apply)`, after: exists, writes: "c"},
+		"an entry names it":                 {changes: entryFrom("", "created (2)"), after: exists, writes: "c"},
+		"it was missing":                    {changes: entryFrom("missing", "created (2)"), after: exists, writes: "c"},
+		"it may be adopted":                 {changes: entryFrom("", unknownValue), after: exists, writes: "c"},
 		"the objects are unknown":           {changes: unknownChanges, after: exists, writes: "c"},
 		"a replacement hides equal entries": {symbol: "-/+", after: exists, writes: "c"},
 		"the plan shows no object":          {after: exists, writes: "c", finding: omitted},

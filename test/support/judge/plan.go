@@ -18,7 +18,7 @@ type plan struct {
 	withoutFields bool
 	// refreshed is false for a plan with -refresh=false, or without a state.
 	refreshed bool
-	// unsaved are the addresses of the concise components that [Output.Saved] lacks.
+	// unsaved are the addresses of the components that [Output.Saved] lacks.
 	unsaved []string
 }
 
@@ -44,7 +44,6 @@ type component struct {
 	unknown bool
 	// unfinished means that the last apply has not reached its end.
 	unfinished bool
-	entries    []entry
 	details    details
 	// detailsUnknown and overviewUnknown mean that the plan prints "(known after apply)" for them.
 	detailsUnknown, overviewUnknown bool
@@ -53,16 +52,15 @@ type component struct {
 	// ignored are the names of the fields that the plan prints in ignore_fields.
 	ignored []string
 
-	// concise means that the entries are from the saved plan. allEntries then includes those that stay the same.
-	concise    bool
-	allEntries []entry
+	// allEntries are from the saved plan, and entries are those of them that change.
+	allEntries, entries []entry
 	// removedObjects are those with a minus in "object_list".
 	removedObjects []ID
 	// wasInstalledOnce means that the plan ends reconcile_policy = "Once", so that no former entry has the drift.
 	wasInstalledOnce bool
 }
 
-// entry is an element of the attribute "changes" that differs. A side is empty if there is no such element.
+// entry is an element of the attribute "changes". A side is empty if there is no such element.
 type entry struct {
 	id            ID
 	before, after string
@@ -120,13 +118,11 @@ func readPlan(output Output) *plan {
 		switch {
 		case r.kind == "component_blueprint":
 			p.changesBlueprints = true
-		case r.kind == "component" && r.action != forget:
+		case r.isComponent():
 			c := r.component()
-			if r.isConcise() {
-				found := c.readHiddenEntries(r, saved)
-				if !found {
-					p.unsaved = append(p.unsaved, r.address)
-				}
+			found := c.readEntries(r, saved)
+			if !found {
+				p.unsaved = append(p.unsaved, r.address)
 			}
 			if c.unknown {
 				c.overview = p.overviewOfApply(c)
@@ -201,6 +197,9 @@ func readResources(text string) (all []block) {
 	return all
 }
 
+// isComponent leaves out a component that Terraform only forgets.
+func (r block) isComponent() bool { return r.kind == "component" && r.action != forget }
+
 func (r block) attribute(name string) attribute {
 	if found := r.attributes[name]; found != nil {
 		return *found
@@ -218,7 +217,6 @@ func (r block) component() *component {
 	}
 	c.detailsUnknown = r.attribute("details").isUnknown()
 	c.overviewUnknown = r.attribute("what_changes").isUnknown()
-	c.entries, c.unknown = r.attribute("changes").entries()
 	c.removedObjects = r.attribute("object_list").removedObjects()
 	c.wasInstalledOnce = policyWasOnce.MatchString(r.attribute("reconcile_policy").head)
 	for _, found := range ignoredPointer.FindAllStringSubmatch(strings.Join(r.attribute("ignore_fields").lines, "\n"), -1) {
@@ -230,32 +228,6 @@ func (r block) component() *component {
 // isUnknown reports whether a text is known only after the apply.
 func (a attribute) isUnknown() bool {
 	return strings.HasSuffix(a.head, unknownValue) || slices.Contains(a.lines, "        EOT -> "+unknownValue)
-}
-
-// entries reads the attribute "changes".
-func (a attribute) entries() (all []entry, unknown bool) {
-	unknown = a.head == unknownValue || strings.HasSuffix(a.head, "-> "+unknownValue)
-	for _, line := range a.lines {
-		if strings.HasPrefix(line, "        }") {
-			return all, unknown || strings.HasSuffix(line, unknownValue)
-		}
-		found := entryLine.FindStringSubmatch(line)
-		if found == nil {
-			continue
-		}
-		texts := quotedTexts(found[3])
-		if strings.HasSuffix(found[3], unknownValue) {
-			texts = append(texts, unknownValue)
-		}
-		if found[1] == "+" {
-			texts = append([]string{""}, texts...)
-		}
-		texts = append(texts, "", "")
-		if id, ok := ParseID(found[2]); ok {
-			all = append(all, entry{id: id, before: texts[0], after: texts[1]})
-		}
-	}
-	return all, unknown
 }
 
 // newText returns the lines of the text that an attribute gets. With -refresh=false, Terraform prints them

@@ -14,9 +14,9 @@ Note: Objects have changed outside of Terraform
 
   # component.web has changed
   ~ resource "component" "web" {
-      ~ changes = {
-          - "ConfigMap/shop/drifted" = "created (1)" -> null
-        }
+      ~ object_list = [
+          - "ConfigMap/shop/drifted",
+        ]
     }
 
 OpenTofu will perform the following actions:
@@ -24,12 +24,7 @@ OpenTofu will perform the following actions:
   # module.shop.component.web["a b"] is tainted, so must be replaced
   # (moved from helm_release.web)
 -/+ resource "component" "web" {
-      ~ changes      = {
-          + "ConfigMap/shop/new"       = "created (2)"
-          - "Secret/shop/old"          = "created (1)" -> null
-          ~ "Deployment.apps/shop/web" = "updated (2): .a[\"x\"]" -> (known after apply)
-            # (2 unchanged elements hidden)
-        }
+      ~ changes      = (sensitive value)
       ~ details      = <<-EOT
           - ConfigMap/shop/a: .data.a: 0 -> 1
           + ConfigMap/shop/a: .data.a: 1 -> 2
@@ -57,15 +52,23 @@ component.web: Creating...
 `
 
 func TestReadPlan(t *testing.T) {
-	got := readPlan(Output{Plan: printedPlan})
+	saved := entryOfKey("ConfigMap/shop/new", "", "created (2)").
+		and("ConfigMap/shop/same", "created (1)", "created (1)").
+		and("Deployment.apps/shop/web", `updated (2): .a["x"]`, unknownValue).
+		and("Secret/shop/old", "created (1)", "").
+		saved()
+	got := readPlan(Output{Plan: printedPlan, Saved: strings.Replace(saved, "component.web", `module.shop.component.web[\"a b\"]`, 1)})
+
+	entries := []entry{
+		{id: ID{Kind: "ConfigMap", Namespace: "shop", Name: "new"}, after: "created (2)"},
+		{id: ID{Kind: "ConfigMap", Namespace: "shop", Name: "same"}, before: "created (1)", after: "created (1)"},
+		{id: ID{Kind: "Deployment", Group: "apps", Namespace: "shop", Name: "web"}, before: `updated (2): .a["x"]`, after: unknownValue},
+		{id: ID{Kind: "Secret", Namespace: "shop", Name: "old"}, before: "created (1)"},
+	}
 	warned := warnings{{title: "Title", address: "component.web", lines: []string{"", " a line"}}}
 	want := &plan{warnings: warned, applied: warned, components: []*component{{
 		address: `module.shop.component.web["a b"]`, names: []string{"shop/web", "shop/api"}, action: replace,
-		entries: []entry{
-			{id: ID{Kind: "ConfigMap", Namespace: "shop", Name: "new"}, after: "created (2)"},
-			{id: ID{Kind: "Secret", Namespace: "shop", Name: "old"}, before: "created (1)"},
-			{id: ID{Kind: "Deployment", Group: "apps", Namespace: "shop", Name: "web"}, before: `updated (2): .a["x"]`, after: unknownValue},
-		},
+		allEntries: entries, entries: []entry{entries[0], entries[2], entries[3]},
 		details: details{
 			fields: []field{{
 				id: ID{Kind: "ConfigMap", Namespace: "shop", Name: "a"}, path: ".data.a",

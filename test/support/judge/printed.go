@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// With concise_plans, a reviewer sees no entries. The other checks compare the entries with the cluster, and those of
-// this file compare what Terraform prints with the entries. No warning counts, because a saved plan has none.
+// A reviewer sees no entries. The other checks compare the entries with the cluster, and those of this file compare
+// what Terraform prints with the entries. No warning counts, because a saved plan has none.
 
 // effect is a phrase of "details" about a whole object, such as "to delete" or "restarts 2 pods".
 type effect struct {
@@ -40,15 +40,8 @@ func (a attribute) removedObjects() (ids []ID) {
 	return ids
 }
 
-// checkConcisePlan checks the printed plan of a component against its hidden entries.
-func (t *trial) checkConcisePlan(c *component) {
-	if !c.concise {
-		for _, e := range c.details.effects {
-			t.report(noException, "details says %q about %s without concise_plans", e.phrase, e.id)
-		}
-		return
-	}
-
+// checkPrintedPlan checks the printed plan of a component against its hidden entries.
+func (t *trial) checkPrintedPlan(c *component) {
 	entries := c.entries
 	if c.isDeleted() {
 		entries = c.allEntries // A replacement also deletes and creates the objects whose entries stay the same.

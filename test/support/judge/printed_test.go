@@ -1,34 +1,89 @@
 package judge
 
 import (
-	"cmp"
+	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 )
 
-// savedEntry returns the JSON of a plan in which the story's object has these entries. An empty one does not exist.
-func savedEntry(before, after string) string {
-	values := func(entry string) string {
-		if entry == "" {
-			return `{"provider_data":{"changes":{}}}`
-		}
-		return fmt.Sprintf(`{"provider_data":{"changes":{"KEY":%q}}}`, entry)
-	}
-	return savedChange(`"before":` + values(before) + `,"after":` + values(after))
+// changes is the attribute "changes" in a saved plan. A map has no key for an entry that does not exist.
+type changes struct {
+	before, after map[string]string
+	unknown       bool
 }
+
+// entryFrom returns the changes in which the story's object has these entries. An empty one does not exist.
+func entryFrom(before, after string) *changes { return entryOfKey("KEY", before, after) }
+
+func entryOfKey(key, before, after string) *changes {
+	return (&changes{before: map[string]string{}, after: map[string]string{}}).and(key, before, after)
+}
+
+func (c *changes) and(key, before, after string) *changes {
+	if before != "" {
+		c.before[key] = before
+	}
+	if after != "" {
+		c.after[key] = after
+	}
+	return c
+}
+
+// saved returns the JSON of the plan.
+func (c *changes) saved() string {
+	known, marks := map[string]string{}, map[string]bool{}
+	for key, entry := range c.after {
+		if entry == unknownValue {
+			marks[key] = true
+		} else {
+			known[key] = entry
+		}
+	}
+
+	// Maps of texts and booleans cause no error.
+	before, _ := json.Marshal(c.before)
+	after, _ := json.Marshal(known)
+	unknown, _ := json.Marshal(marks)
+	if c.unknown {
+		after, unknown = []byte("null"), []byte("true")
+	}
+	return savedChange(fmt.Sprintf(`"before":{"changes":%s},"after":{"changes":%s},"after_unknown":{"changes":%s}`, before, after, unknown))
+}
+
+// printEntry adds what "details" and "object_list" must say about the story's entry, for a test of another check.
+func (s *story) printEntry() {
+	e := entry{before: s.changes.before["KEY"], after: s.changes.after["KEY"]}
+	ends := s.symbol == "-" || s.symbol == "-/+" || s.symbol == "+/-"
+	if ends && e.before != "" {
+		s.more += "\n" + endingList
+	}
+	if s.symbol == "-" || s.changes.unknown {
+		return
+	}
+
+	phrases := slices.DeleteFunc(phrasesOf(e), func(phrase string) bool { return !neededPhrase.MatchString(phrase) })
+	if !ends && e.before != "" && e.after == "" && strings.Contains(s.writes, "d") && !strings.Contains(s.details, stayingRemark) {
+		phrases = append(phrases, deletePhrase)
+	}
+	if len(phrases) > 0 {
+		s.details = strings.TrimSpace("KEY: " + strings.Join(phrases, "; ") + "\n" + s.details)
+	}
+}
+
+func savedEntry(before, after string) string { return entryFrom(before, after).saved() }
 
 func savedChange(members string) string {
 	return `{"resource_changes":[{"address":"component.web","change":{` + members + `}}]}`
 }
 
 const (
-	hiddenEntries = "~ provider_data = (sensitive value)\n"
-	endingList    = "- object_list = [\n    - \"KEY\",\n  ] -> null"
-	unprinted     = "details does not say"
+	endingList = "- object_list = [\n    - \"KEY\",\n  ] -> null"
+	unprinted  = "details does not say"
 )
 
-func TestConcisePlans(t *testing.T) {
+func TestPrintedPlans(t *testing.T) {
 	const (
 		onePod, otherPod = "spec: {replicas: 1, template: {a: 1}}", "spec: {replicas: 1, template: {a: 2}}"
 		field            = "KEY: .spec.template.a: 1 -> 2"
@@ -78,10 +133,10 @@ func TestConcisePlans(t *testing.T) {
 		},
 		"the entries omit a create, too": {saved: savedEntry("", ""), after: exists, writes: "c", finding: "was created, but the plan does not say so"},
 		"the entry is not known": {
-			saved: savedChange(`"after_unknown":{"provider_data":{"changes":{"KEY":true}}}`), after: exists, writes: "c",
+			saved: savedChange(`"after_unknown":{"changes":{"KEY":true}}`), after: exists, writes: "c",
 		},
 		"a new object may be created or adopted": {
-			saved: savedChange(`"after_unknown":{"provider_data":{"changes":{"KEY":true}}}`), details: "KEY: to add", after: exists, writes: "c",
+			saved: savedChange(`"after_unknown":{"changes":{"KEY":true}}`), details: "KEY: to add", after: exists, writes: "c",
 		},
 		"a former object is called new": {saved: savedEntry("created (1)", "updated (2)"), details: "KEY: to add", finding: unplanned},
 		"the end of Once reveals drift": {
@@ -90,36 +145,28 @@ func TestConcisePlans(t *testing.T) {
 		"no refresh has looked for an unwanted object": {
 			saved: savedEntry("", "kept absent"), details: "KEY: to keep absent", before: exists, writes: "d",
 		},
-		"no entry is known":           {saved: savedChange(`"after_unknown":{"provider_data":{"changes":true}}`), before: exists, writes: "d"},
-		"provider_data is not known":  {saved: savedChange(`"after_unknown":{"provider_data":true}`), before: exists, writes: "d"},
-		"there is no saved plan":      {finding: "no saved plan has them"},
+		"no entry is known":           {saved: savedChange(`"after_unknown":{"changes":true}`), before: exists, writes: "d"},
+		"there is no saved plan":      {saved: "{}", finding: "no saved plan has them"},
 		"it has a deposed instance":   {saved: strings.Replace(creates.saved, `"change"`, `"deposed":"1a","change"`, 1), finding: "no saved plan"},
 		"an update gives a minus":     {saved: savedEntry("created (1)", "created (1)"), more: endingList, finding: "object_list gives"},
 		"a destroy lists its object":  {symbol: "-", saved: deletes.saved, more: endingList, before: exists, writes: "d"},
 		"a destroy omits its object":  {symbol: "-", saved: deletes.saved, before: exists, writes: "d", finding: "object_list does not name"},
 		"a destroy leaves its object": {symbol: "-", saved: deletes.saved, more: endingList, before: exists, after: exists, finding: "still there"},
 	}
-	for name, s := range stories {
-		s.more = hiddenEntries + s.more
-		stories[name] = s
-	}
-	stories["the default form has a phrase"] = story{
-		changes: `+ "KEY" = "created (2)"`, details: "KEY: to add", after: exists, writes: "c", finding: "without concise_plans",
-	}
 	play(t, "Deployment.apps/shop/web", stories)
 }
 
 // The entry of the object stays the same.
-func TestConciseReplacements(t *testing.T) {
+func TestPrintedReplacements(t *testing.T) {
 	stories := map[string]story{
 		"both halves are named":     {more: endingList, details: "KEY: to add"},
 		"the create is omitted":     {more: endingList, finding: unprinted},
 		"the deletion is omitted":   {details: "KEY: to add", finding: "object_list does not name"},
-		"the list has no minus":     {more: "  object_list = [\n      \"KEY\",\n  ]\n" + hiddenEntries, details: "KEY: to add", finding: "object_list does not name"},
+		"the list has no minus":     {more: "  object_list = [\n      \"KEY\",\n  ]", details: "KEY: to add", finding: "object_list does not name"},
 		"the details are not known": {more: endingList + "\n+ details = (known after apply)", excused: unknownHidesEffects},
 	}
 	for name, s := range stories {
-		s.symbol, s.more = "-/+", cmp.Or(s.more, hiddenEntries)
+		s.symbol = "-/+"
 		s.saved, s.before, s.after, s.writes = savedEntry("created (1)", "created (1)"), exists, exists, "dc"
 		stories[name] = s
 	}

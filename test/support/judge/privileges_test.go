@@ -4,13 +4,13 @@ import "testing"
 
 func TestPrivilegesOfAnOverview(t *testing.T) {
 	const (
-		created  = `+ "KEY" = "created (2)"`
 		create   = "Overview: 1 to create\nImages: Pod agent: tool:1 (new)\n"
 		update   = "Overview: 1 to update\nChanged: Pod agent: hostPID\n"
 		both     = "Privileges: Pod agent: hostPID, capability BPF"
 		powerful = "spec: {hostPID: true, containers: [{name: a, image: 'tool:1', securityContext: {capabilities: {add: [BPF, KILL]}}}]}"
 		gains    = "KEY: .spec.hostPID: (none) -> true"
 	)
+	created := entryFrom("", "created (2)")
 	creating := func(lines, finding string) story {
 		return story{changes: created, overview: create + lines, writes: "c", after: powerful, finding: finding}
 	}

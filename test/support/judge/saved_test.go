@@ -14,9 +14,10 @@ func editedPods(manager string) string {
 }
 
 const (
-	reapplied      = `~ "KEY" = "created (1)" -> "applied again (2)"`
 	warnsOfRemoval = "W: was modified outside Terraform\n KEY   set by kubectl-set, not in the manifest:\n     "
 )
+
+var reapplied = entryFrom("created (1)", "applied again (2)")
 
 func TestRemovedLabels(t *testing.T) {
 	const (
@@ -29,7 +30,7 @@ func TestRemovedLabels(t *testing.T) {
 		"the saved plan names it":      {details: line, overview: overview},
 		"nothing names it":             {finding: unsaved},
 		"only a warning names it":      {warnings: warning, finding: unsaved},
-		"its object has no entry":      {changes: `~ "A/b" = "created (1)" -> "updated (2)"`, warnings: warning, finding: unsaved},
+		"its object has no entry":      {changes: entryOfKey("A/b", "created (1)", "updated (2)"), warnings: warning, finding: unsaved},
 		"the overview lacks it":        {details: line, overview: "Overview: 1 to run again", finding: "but the overview does not"},
 		"the overview has another one": {details: line, overview: overview + ", labels.tier", finding: "labels.tier of"},
 		"the overview counts the rest": {details: line, overview: overview + " and 2 more; and 3 more"},
@@ -40,8 +41,8 @@ func TestRemovedLabels(t *testing.T) {
 		"another manager has added it": {details: line, overview: overview, before: editedPods("kubectl-edit"), finding: "its managers were [kubectl-edit]"},
 		"it stays":                     {details: line, overview: overview, after: editedPods("kubectl-set"), finding: "that it is removed"},
 
-		"an adoption removes it":       {changes: `+ "KEY" = "adopted (2)"`, warnings: warning, excused: notYetRefreshed},
-		"a first patch removes it":     {changes: `+ "KEY" = "patched (2)"`, warnings: warning, excused: notYetRefreshed},
+		"an adoption removes it":       {changes: entryFrom("", "adopted (2)"), warnings: warning, excused: notYetRefreshed},
+		"a first patch removes it":     {changes: entryFrom("", "patched (2)"), warnings: warning, excused: notYetRefreshed},
 		"a create removes it":          {symbol: "+", warnings: warning, excused: notYetRefreshed},
 		"the plan has not refreshed":   {withoutRefresh: true, warnings: warning, excused: editAfterRefresh},
 		"it was added after the plan":  {applied: warning, excused: editAfterRefresh},
@@ -60,13 +61,13 @@ func TestRemovedLabels(t *testing.T) {
 
 func TestRemovedVariables(t *testing.T) {
 	const (
-		restarts = `~ "KEY" = "created (1)" -> "applied again (2); restarts 2 pods"`
 		first    = "KEY: .spec.template.env[A]: (added by kubectl-set) -> (removed)"
 		both     = first + "\nKEY: .spec.template.env[B]: (added by kubectl-set) -> (removed)"
 		edits    = "Overview: 1 to run again\nManual edits removed: Deployment web: env[A]"
 		overview = edits + "\nRestarts: Deployment web, 2 pods: env[A]"
 		warning  = "W: will restart its pods\n KEY   restarts 2 pods"
 	)
+	restarts := entryFrom("created (1)", "applied again (2); restarts 2 pods")
 	secret := strings.NewReplacer("[A]", "[(sensitive)]", "[B]", "[(sensitive)]")
 	stories := map[string]story{
 		"the saved plan has everything":  {changes: restarts, details: both, overview: overview},

@@ -10,7 +10,6 @@ var (
 	headingLine    = regexp.MustCompile(`^  # ([^(].*?) (?:\(deposed object (\w+)|will|must|is tainted|has)\b`)
 	resourceLine   = regexp.MustCompile(`^(.{2,3}) resource "(\w+)" "[^"]*" \{$`)
 	attributeLine  = regexp.MustCompile(`^ {6}([-+~ ]) (\w+) += (.*)$`)
-	entryLine      = regexp.MustCompile(`^ {10}([-+~]) "([^"]+)" += (.*)$`)
 	removedElement = regexp.MustCompile(`^ {10}- "([^"]+)",$`)
 	quotedText     = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 	sourceLine     = regexp.MustCompile(`^  with (.*),$`)
@@ -91,7 +90,7 @@ const (
 	ellipsis = "…"
 )
 
-// What "details" says about a whole object with concise_plans, and the parts of an entry that it stands for.
+// What "details" says about a whole object, and the parts of an entry that it stands for.
 var (
 	effectPhrase = regexp.MustCompile(`^(to [a-z ]+|\w+ outside Terraform|(restarts|may restart) \w+ pods?)$`)
 	// neededPhrase is for an object that is created, recreated or restarted.

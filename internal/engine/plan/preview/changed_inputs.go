@@ -21,6 +21,7 @@ func ChangedInputs(c component.Component, in *inputs.Set, rec *record.Record) []
 		"sensitive_values or set_sensitive": rec.Sensitive != c.SensitiveHash(rec.Key),
 		"referenced Secrets or ConfigMaps":  !maps.Equal(rec.Reads, in.Hashes(rec.Key)),
 	}
+	changed[valuesInput] = hasOtherValues(rec.Inputs, c.Inputs)
 	for _, texts := range []map[string]string{before, after} {
 		for name := range texts {
 			changed[name] = before[name] != after[name]

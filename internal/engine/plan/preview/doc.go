@@ -60,5 +60,5 @@
 //   - Which objects need no write although their texts change? remasked.go, upgraded.go.
 //   - What is hidden? own_secrets.go. Whether a guessed secret hides only its line is in guessed_lines.go,
 //     redact/lines.go and diff/guessed_lines.go.
-//   - What does the record get? generation.go, delete_hooks.go, tests.go.
+//   - What does the record get? generation.go, rewritten_values.go, delete_hooks.go, tests.go.
 package preview

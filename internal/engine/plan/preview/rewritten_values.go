@@ -1,0 +1,59 @@
+package preview
+
+import (
+	"strconv"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+)
+
+// valuesInput is the name of the argument "values" among the inputs.
+const valuesInput = "values"
+
+// hasOtherValues reports whether the argument "values" of two sets of inputs gives a chart different values. Inputs
+// have it as it is written, and another form of the same values must run no hook.
+func hasOtherValues(recorded, current map[string]any) bool {
+	if isSameJSON(recorded[valuesInput], current[valuesInput]) {
+		return false // Most plans end here, and parse no YAML.
+	}
+
+	before, errBefore := mergedValues(recorded[valuesInput], helmVersionOf(recorded))
+	after, errAfter := mergedValues(current[valuesInput], helmVersionOf(current))
+	return errBefore != nil || errAfter != nil || !isSameJSON(before, after)
+}
+
+func isSameJSON(a, b any) bool {
+	first, _ := object.EncodeCanonical([]any{a}) // Inputs are plain values.
+	second, _ := object.EncodeCanonical([]any{b})
+	return first == second
+}
+
+// helmVersionOf returns helm_version, or 0 if the inputs do not set it.
+func helmVersionOf(all map[string]any) int {
+	version, _ := strconv.Atoi(object.LeafText(all["helm_version"]))
+	return version
+}
+
+// mergedValues returns the argument "values" as one map. It is a map, a text in YAML, or a list of them.
+func mergedValues(written any, helmVersion int) (map[string]any, error) {
+	var layers []map[string]any
+	switch v := written.(type) {
+	case map[string]any:
+		layers = append(layers, v)
+	case string:
+		parsed, err := inputs.DecodeValues([]byte(v), helmVersion)
+		if err != nil {
+			return nil, err
+		}
+		layers = append(layers, parsed)
+	case []any:
+		for _, entry := range v {
+			layer, err := mergedValues(entry, helmVersion)
+			if err != nil {
+				return nil, err
+			}
+			layers = append(layers, layer)
+		}
+	}
+	return inputs.MergeValues(layers...), nil
+}

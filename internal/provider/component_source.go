@@ -21,9 +21,9 @@ type givenSource struct {
 	blueprint *component.BlueprintRef
 }
 
-// typedSource returns the attribute "source" with the type of [SourceKeys]. [checkSource] has refused what does not fit.
+// typedSource returns the attribute "source" with the type of [SourceKeys]. [sourceCheck] has refused what does not fit.
 func (m renderModel) typedSource() types.Object {
-	typed, _ := values.Typed(context.Background(), path.Empty(), m.Source, sourceType())
+	typed, _ := values.Typed(path.Empty(), m.Source, sourceType())
 	object, _ := typed.(types.Object)
 	return object
 }

@@ -19,44 +19,95 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-// checkSource does for the dynamic attribute source what Terraform and the framework would do with [SourceKeys]. It
+// sourceCheck does for the dynamic attribute source what Terraform and the framework would do with [SourceKeys]. It
 // also refuses unknown keys.
-func checkSource(at path.Path, given types.Dynamic, diags *diag.Diagnostics) {
-	ctx := context.Background()
-	typed, mismatches := values.Typed(ctx, at, given, sourceType())
+type sourceCheck struct{}
+
+// Description describes a valid value.
+func (sourceCheck) Description(context.Context) string { return "The value names one source." }
+
+// MarkdownDescription describes a valid value.
+func (c sourceCheck) MarkdownDescription(ctx context.Context) string { return c.Description(ctx) }
+
+// ValidateDynamic implements [validator.Dynamic]. If a part is unknown, Terraform validates again once it knows it.
+func (sourceCheck) ValidateDynamic(ctx context.Context, req validator.DynamicRequest, resp *validator.DynamicResponse) {
+	typed, mismatches := values.Typed(req.Path, req.ConfigValue, sourceType())
+	source, _ := typed.(types.Object)
+
 	// These errors have no path, because Terraform would print the lines of source, with a misplaced secret.
 	for _, mismatch := range mismatches {
 		if mismatch.Want == nil {
-			diags.AddError("Unknown key "+mismatch.At.String(), adviceOnKey(mismatch.At))
+			resp.Diagnostics.AddError("Unknown key "+mismatch.At.String(), adviceOnKey(mismatch.At, source))
 		} else {
-			diags.AddError("Invalid "+mismatch.At.String(), "The value must be "+nameOfType(mismatch.Want)+".")
+			resp.Diagnostics.AddError("Invalid "+mismatch.At.String(), "The value must be "+nameOfType(mismatch.Want)+".")
 		}
 	}
 
-	if len(mismatches) == 0 {
-		runValidators(ctx, at, SourceKeys(), typed, diags)
+	// Beside a mismatch, the validators would only miss the key that the user has meant.
+	if len(mismatches) == 0 && !source.IsNull() {
+		runValidators(ctx, req.Path, SourceKeys(), source, &resp.Diagnostics)
 	}
 }
 
-// adviceOnKey says what to write instead of an unknown key of source.
-func adviceOnKey(at path.Path) string {
+// adviceOnKey says what to write instead of an unknown key of a source.
+func adviceOnKey(at path.Path, source types.Object) string {
 	last, parent := at.Steps().LastStep()
 	name := last.String()
-	keys := SourceKeys().Attributes
+	table := SourceKeys()
 	for _, step := range parent[1:] {
-		nested, _ := keys[step.String()].(schema.SingleNestedAttribute)
-		keys = nested.Attributes
+		table, _ = table.Attributes[step.String()].(schema.SingleNestedAttribute)
 	}
 
-	known := slices.Sorted(maps.Keys(keys))
-	list := "The keys of " + at.ParentPath().String() + " are: " + strings.Join(known, ", ") + "."
-	if slices.Contains(component.Arguments, name) {
-		return "Set " + name + " beside source, not inside it. " + list
-	}
-	if nearest := phrase.Nearest(name, known); nearest != "" {
-		return "Did you mean " + nearest + "? " + list
+	keys := slices.Sorted(maps.Keys(table.Attributes))
+	list := "The keys of " + at.ParentPath().String() + " are: " + strings.Join(keys, ", ") + "."
+	places := placesOfKey(name, source)
+	nearestKey := phrase.Nearest(name, keys)
+	nearestArgument := phrase.Nearest(name, component.Arguments)
+
+	switch {
+	case len(places) > 0:
+		return "Set " + name + " " + strings.Join(places, ", or ") + ". " + list
+	case at.String() == "source.helm_chart.chart":
+		return "Did you mean name? It is what helm_release calls chart. " + list
+	case nearestKey != "":
+		return "Did you mean " + nearestKey + "? " + list
+	case nearestArgument != "":
+		return "Did you mean " + nearestArgument + "? Set it beside source. " + list
 	}
 	return list
+}
+
+// placesOfKey says where a key would be valid, such as "in source.git" or "beside source". It leaves out the kinds of
+// source that the user has not set.
+func placesOfKey(name string, source types.Object) (places []string) {
+	kinds := SourceKeys().Attributes
+	if kinds[name] != nil {
+		places = append(places, "directly in source")
+	}
+
+	given := source.Attributes()
+	for _, kind := range slices.Sorted(maps.Keys(given)) {
+		if !given[kind].IsNull() {
+			places = append(places, placesBelow("source."+kind, kinds[kind], name)...)
+		}
+	}
+
+	if slices.Contains(component.Arguments, name) {
+		places = append(places, "beside source")
+	}
+	return places
+}
+
+// placesBelow searches an attribute of [SourceKeys] and its children for a key.
+func placesBelow(at string, attribute schema.Attribute, name string) (places []string) {
+	table, _ := attribute.(schema.SingleNestedAttribute) // Other attributes have no keys.
+	for _, key := range slices.Sorted(maps.Keys(table.Attributes)) {
+		if key == name {
+			places = append(places, "in "+at)
+		}
+		places = append(places, placesBelow(at+"."+key, table.Attributes[key], name)...)
+	}
+	return places
 }
 
 func nameOfType(kind attr.Type) string {

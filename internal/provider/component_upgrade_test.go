@@ -2,8 +2,9 @@ package provider
 
 import (
 	"encoding/json"
-	"fmt"
+	"errors"
 	"os"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
@@ -25,7 +27,12 @@ type storedInstance struct {
 // storedShop returns component.shop as the provider with a format of the record has stored it.
 func storedShop(t *testing.T, format int) storedInstance {
 	t.Helper()
-	text, err := os.ReadFile(fmt.Sprintf("../../test/examples/testdata/formats/%d/state.json", format))
+	return storedShopOf(t, strconv.Itoa(format))
+}
+
+func storedShopOf(t *testing.T, fixture string) storedInstance {
+	t.Helper()
+	text, err := os.ReadFile("../../test/examples/testdata/formats/" + fixture + "/state.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,17 +56,26 @@ func (i storedInstance) upgrade(t *testing.T) *tfprotov6.UpgradeResourceStateRes
 	return resp
 }
 
+// model returns the state as a plan gets it.
+func (i storedInstance) model(t *testing.T) (model componentModel) {
+	t.Helper()
+	resp := i.upgrade(t)
+	if len(resp.Diagnostics) > 0 {
+		t.Fatal(resp.Diagnostics[0])
+	}
+	value, err := resp.UpgradedState.Unmarshal(componentSchema().Type().TerraformType(t.Context()))
+	if diags := (tfsdk.State{Schema: componentSchema(), Raw: value}).Get(t.Context(), &model); err != nil || diags.HasError() {
+		t.Fatal(err, diags)
+	}
+	return model
+}
+
 func TestStateOfEveryFormatOpens(t *testing.T) {
 	for format := 1; format <= record.SchemaVersion; format++ {
 		stored := storedShop(t, format)
-		resp := stored.upgrade(t)
-		if len(resp.Diagnostics) > 0 {
-			t.Fatalf("format %d: %v", format, resp.Diagnostics[0])
-		}
-		value, err := resp.UpgradedState.Unmarshal(componentSchema().Type().TerraformType(t.Context()))
-		var model componentModel
-		if diags := (tfsdk.State{Schema: componentSchema(), Raw: value}).Get(t.Context(), &model); err != nil || diags.HasError() {
-			t.Fatal(err, diags)
+		model := stored.model(t)
+		if given, _ := model.source(t.Context()); given.files != (source.HelmChart{Path: "./chart"}) {
+			t.Errorf("format %d has the source %s", format, model.Source)
 		}
 		if !values.SameText(model.SensitiveValues, types.StringValue("licence: {key: not <really> secret, seats: 12345678901}"), 3) {
 			t.Errorf("format %d has the sensitive values %s", format, model.SensitiveValues)
@@ -99,12 +115,37 @@ func TestDamagedStateIsRefusedWithoutItsContent(t *testing.T) {
 	}
 }
 
+func TestAStateKeepsItsEntriesWithAndWithoutConcisePlans(t *testing.T) {
+	plain, concise := storedShop(t, 15), storedShopOf(t, "15-concise")
+	var stored struct {
+		Changes map[string]string
+		Packed  struct{ Changes map[string]string } `json:"provider_data"`
+	}
+	if err := errors.Join(json.Unmarshal(concise.Attributes, &stored), json.Unmarshal(plain.Attributes, &stored)); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, c := range []struct {
+		state storedInstance
+		want  map[string]string
+	}{{plain, stored.Changes}, {concise, stored.Packed.Changes}} {
+		model := c.state.model(t)
+		if diff := cmp.Diff(c.want, values.TextsIfAllKnown(model.Changes)); diff != "" {
+			t.Error(diff)
+		}
+		if listed := len(model.ObjectList.Elements()); listed == 0 || listed != len(c.want) {
+			t.Errorf("%d entries have the list %s", len(c.want), model.ObjectList)
+		}
+	}
+}
+
 // The maps stay maps, because Terraform has noted their sensitive entries by key.
 func TestSourceOfVersion1(t *testing.T) {
 	for stored, want := range map[string]string{
 		`{"source":null}`: `{"source":null}`,
-		`{"source":{"files":{"a":"b"},"git":null}}`: `{"source":{"type":["object",{"files":["map","string"]}],"value":{"files":{"a":"b"}}}}`,
-		`{"skip_crds":false,"source":{"helm_chart":{"path":"a","skip_crds":true}}}`: `{"skip_crds":true,` +
+		`{"source":{"files":{"a":"b"},"git":null}}`: `{"dependency_update":null,"skip_crds":null,` +
+			`"source":{"type":["object",{"files":["map","string"]}],"value":{"files":{"a":"b"}}}}`,
+		`{"skip_crds":false,"source":{"helm_chart":{"path":"a","skip_crds":true}}}`: `{"dependency_update":null,"skip_crds":true,` +
 			`"source":{"type":["object",{"helm_chart":["object",{"path":"string"}]}],"value":{"helm_chart":{"path":"a"}}}}`,
 	} {
 		if have, err := migrateState([]byte(stored), 1); err != nil || string(have) != want {

@@ -7,7 +7,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -49,7 +48,7 @@ func (talkative) InvokeAction(context.Context, *tfprotov6.InvokeActionRequest) (
 
 func TestMessagesToTerraformAreClean(t *testing.T) {
 	t.Parallel()
-	s := &server{inner: talkative{}, secrets: redact.New("S3cr3t-Zq9!"), concisePlans: &atomic.Bool{}}
+	s := &server{inner: talkative{}, secrets: redact.New("S3cr3t-Zq9!")}
 	plan, _ := s.PlanResourceChange(t.Context(), &tfprotov6.PlanResourceChangeRequest{})
 	call, _ := s.CallFunction(t.Context(), nil)
 	list, _ := s.ListResource(t.Context(), nil)

@@ -91,13 +91,3 @@ func TestValidateClusters(t *testing.T) {
 		})
 	}
 }
-
-func TestConcisePlansMustBeKnownOnlyAtPlan(t *testing.T) {
-	block := providerConfig(t, attributes{"concise_plans": notKnown{}})
-	if diags := Validate(t.Context(), block, os.Getenv); diags.HasError() {
-		t.Errorf("terraform validate fails: %v", diags)
-	}
-	if _, diags := Read(t.Context(), block, os.Getenv); diags.ErrorsCount() != 1 {
-		t.Errorf("a plan gets %v", diags)
-	}
-}

@@ -84,7 +84,7 @@ func TestOneChild(t *testing.T) {
 		"all unknown":              {unknown, unknown, unknown, ""},
 		"one, and another unknown": {set, unknown, null, ""},
 		"none": {null, null, null,
-			"Set exactly one of: a, b, c. Set now: none. Terraform ignores unknown keys, so check the spelling."},
+			"Set exactly one of: a, b, c. Set now: none."},
 		"two":                      {set, null, set, "Set exactly one of: a, b, c. Set now: a, c."},
 		"two, and another unknown": {set, unknown, set, "Set exactly one of: a, b, c. Set now: a, c."},
 	}

@@ -1,14 +1,13 @@
 package values
 
 import (
-	"context"
 	"maps"
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
-	"github.com/hashicorp/terraform-plugin-go/tftypes"
+	"github.com/hashicorp/terraform-plugin-framework/types/basetypes"
 )
 
 // Mismatch is a part of a value that does not fit its type.
@@ -20,13 +19,13 @@ type Mismatch struct {
 
 // Typed converts a dynamic value to a type of objects, maps, texts and booleans, as Terraform would. But it also
 // returns the keys that Terraform would drop, unless they are null. A part of another type becomes null.
-func Typed(ctx context.Context, at path.Path, value attr.Value, kind attr.Type) (attr.Value, []Mismatch) {
+func Typed(at path.Path, value attr.Value, kind attr.Type) (attr.Value, []Mismatch) {
 	value = underlying(value)
 	if value.IsNull() {
-		return plainValue(ctx, kind, nil), nil
+		return nullOf(kind), nil
 	}
 	if value.IsUnknown() {
-		return plainValue(ctx, kind, tftypes.UnknownValue), nil
+		return unknownOf(kind), nil
 	}
 
 	entries, hasEntries := entriesOf(value)
@@ -35,27 +34,25 @@ func Typed(ctx context.Context, at path.Path, value attr.Value, kind attr.Type) 
 	mapType, wantsMap := kind.(types.MapType)
 	switch {
 	case wantsObject && hasEntries:
-		return typedObject(ctx, at, entries, objectType)
+		return typedObject(at, entries, objectType)
 	case wantsMap && hasEntries:
-		return typedMap(ctx, at, entries, mapType)
+		return typedMap(at, entries, mapType)
 	case kind.Equal(types.StringType) && hasText:
 		return types.StringValue(text), nil
 	case kind.Equal(types.BoolType) && (text == "true" || text == "false"):
 		// Terraform turns a boolean into a text if a conditional makes a map of its object.
 		return types.BoolValue(text == "true"), nil
 	}
-	return plainValue(ctx, kind, nil), []Mismatch{{At: at, Want: kind}}
+	return nullOf(kind), []Mismatch{{At: at, Want: kind}}
 }
 
-func typedObject(
-	ctx context.Context, at path.Path, entries map[string]attr.Value, kind types.ObjectType,
-) (attr.Value, []Mismatch) {
+func typedObject(at path.Path, entries map[string]attr.Value, kind types.ObjectType) (attr.Value, []Mismatch) {
 	var mismatches []Mismatch
 	children := map[string]attr.Value{}
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		if want := kind.AttrTypes[name]; want != nil {
 			var found []Mismatch
-			children[name], found = Typed(ctx, at.AtName(name), entries[name], want)
+			children[name], found = Typed(at.AtName(name), entries[name], want)
 			mismatches = append(mismatches, found...)
 		} else if !underlying(entries[name]).IsNull() {
 			mismatches = append(mismatches, Mismatch{At: at.AtName(name)})
@@ -64,20 +61,18 @@ func typedObject(
 
 	for name, want := range kind.AttrTypes {
 		if children[name] == nil {
-			children[name] = plainValue(ctx, want, nil)
+			children[name] = nullOf(want)
 		}
 	}
 	return types.ObjectValueMust(kind.AttrTypes, children), mismatches
 }
 
-func typedMap(
-	ctx context.Context, at path.Path, entries map[string]attr.Value, kind types.MapType,
-) (attr.Value, []Mismatch) {
+func typedMap(at path.Path, entries map[string]attr.Value, kind types.MapType) (attr.Value, []Mismatch) {
 	var mismatches []Mismatch
 	elements := map[string]attr.Value{}
 	for _, key := range slices.Sorted(maps.Keys(entries)) {
 		var found []Mismatch
-		elements[key], found = Typed(ctx, at.AtMapKey(key), entries[key], kind.ElemType)
+		elements[key], found = Typed(at.AtMapKey(key), entries[key], kind.ElemType)
 		mismatches = append(mismatches, found...)
 	}
 	return types.MapValueMust(kind.ElemType, elements), mismatches
@@ -115,8 +110,28 @@ func textOf(value attr.Value) (string, bool) {
 	return "", false
 }
 
-// plainValue returns the null or the unknown value of a type.
-func plainValue(ctx context.Context, kind attr.Type, content any) attr.Value {
-	value, _ := kind.ValueFromTerraform(ctx, tftypes.NewValue(kind.TerraformType(ctx), content)) // Each type has both.
-	return value
+// nullOf returns the null of a type that [Typed] supports.
+func nullOf(kind attr.Type) attr.Value {
+	switch k := kind.(type) {
+	case types.ObjectType:
+		return types.ObjectNull(k.AttrTypes)
+	case types.MapType:
+		return types.MapNull(k.ElemType)
+	case basetypes.BoolType:
+		return types.BoolNull()
+	}
+	return types.StringNull()
+}
+
+// unknownOf returns the unknown value of a type that [Typed] supports.
+func unknownOf(kind attr.Type) attr.Value {
+	switch k := kind.(type) {
+	case types.ObjectType:
+		return types.ObjectUnknown(k.AttrTypes)
+	case types.MapType:
+		return types.MapUnknown(k.ElemType)
+	case basetypes.BoolType:
+		return types.BoolUnknown()
+	}
+	return types.StringUnknown()
 }

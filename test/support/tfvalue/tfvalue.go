@@ -66,6 +66,10 @@ func typeOf(value any) tftypes.Type {
 		return tftypes.Map{ElementType: tftypes.String}
 	case string:
 		return tftypes.String
+	case bool:
+		return tftypes.Bool
+	case int:
+		return tftypes.Number
 	}
 	return tftypes.DynamicPseudoType
 }

@@ -11,10 +11,10 @@ import (
 // An annotation without its prefix has no effect, so users must be able to copy it as it is printed.
 func TestWarningsNameAnnotationsWithTheirPrefix(t *testing.T) {
 	lost := func(cause preview.Cause) []Notice {
-		return Losses(preview.Losses{{Cause: cause}}, nil, nil, "example.com")
+		return Losses(preview.Losses{{Cause: cause}}, nil, "example.com")
 	}
 	for want, notices := range map[string][]Notice{
-		"example.com/delete-policy: orphan":    lost(preview.Deletion),
+		"example.com/delete-policy: delete":    lost(preview.Deletion),
 		"example.com/update-policy: recreate":  lost(preview.Recreation),
 		"example.com/purge-order":              lost(preview.Purge),
 		"example.com/reconcile-policy: absent": Unwanted(object.ID{Kind: "ConfigMap", Name: "old"}, "example.com"),

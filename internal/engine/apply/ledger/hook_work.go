@@ -43,7 +43,9 @@ func (l *Ledger) AcceptEdit(
 
 	c.Live = after
 	edit, err := c.EditSince(ctx, l.access, before)
-	if err != nil || edit == nil {
+	// Only a value that kubectl has set is taken for the work of a hook. A hotfix by a tool such as Argo CD stays drift,
+	// and so does a mere removal, whose author the API server does not note.
+	if err != nil || edit == nil || !edit.ByHand {
 		return nil, err
 	}
 

@@ -23,6 +23,8 @@ type Edit struct {
 	Fields *fieldpath.Set
 	// Managers have set the fields. The API server does not note who removes one.
 	Managers []string
+	// ByHand says that one of them is a client such as kubectl, and not a deployment tool.
+	ByHand bool
 	// Before is the object without the edit.
 	Before *unstructured.Unstructured
 }
@@ -69,6 +71,7 @@ func (c Comparison) EditSince(
 		if !set.Empty() {
 			edit.Fields = edit.Fields.Union(set)
 			edit.Managers = jsonvalue.Union(edit.Managers, []string{entry.Manager})
+			edit.ByHand = edit.ByHand || s.Managers().EditsByHand(entry)
 		}
 	}
 

@@ -156,7 +156,7 @@ func Untried(s *session.Access, p preview.Preview, changes []*decide.Change) []N
 	var recreated, losing, lines []string
 	for _, change := range changes {
 		// Forbidden is set if the API server has refused the dry run, because the user may not write the object.
-		// A write that the plan does not announce is due to the reapply interval, which recreates nothing.
+		// A write that the plan does not announce only repeats a manifest, as after a lost record. It recreates nothing.
 		if change.AtPlan.Unchecked.Forbidden != nil && mayBeRecreated(s, change) && p.AnnouncesWrite(change.Key) {
 			recreated = append(recreated, change.ID.String())
 		}

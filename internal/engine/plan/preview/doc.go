@@ -33,12 +33,11 @@
 // actions as removed. The apply number makes each text differ from the previous one. The tests compare the
 // texts with the audit log after each apply.
 //
-// "changes" cannot announce what only the clock or the cluster knows. Examples are objects whose
-// "reapply_interval" has passed, and updates that the API server has already made. An apply may also keep an
-// object for a pod, although its plan shows the deletion.
+// "changes" cannot announce what only the cluster knows, such as an update that the API server has already made. An
+// apply may also keep an object for a pod, although its plan shows the deletion.
 //
-// The interval must not remove manual edits unannounced. So for an object with added fields, the refresh stores their
-// paths and the time since its last write. The plan lists the object if it is due, and otherwise the apply skips it.
+// A plan has no clock. So for an object with added fields, the refresh stores their paths and the time since its last
+// write. The plan lists the object if its "reapply_interval" has passed, and otherwise the apply skips it.
 //
 // "details" compares long texts and the schemas of CRDs with those last seen. The state elides them, so private
 // state keeps them, compressed. It omits texts with secrets, and the descriptions in schemas.

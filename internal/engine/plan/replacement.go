@@ -13,10 +13,11 @@ import (
 // plan does not predict the second, and promises no objects. Its checks and warnings go by them as they render now.
 func (p *Plan) mayDifferAfterDeletion(options Options) bool {
 	rendered := p.Preview.Desired.Rendered
-	if rendered == nil || !rendered.LookedUp || options.Apply {
-		return false
-	}
+	return rendered != nil && rendered.LookedUp && !options.Apply && p.MayReplace(options)
+}
 
+// MayReplace reports whether Terraform may delete a component between this plan of a create and the repeated one.
+func (p *Plan) MayReplace(options Options) bool {
 	// Terraform does not name a tainted instance. If that is renamed, too, only its objects show the replacement.
 	inherits := slices.ContainsFunc(p.Checked.Changes, func(change *decide.Change) bool {
 		return change.AtPlan.Takeover.Inherited

@@ -62,6 +62,7 @@
 //
 //   - What happens to one object? live.go, object.go, situation.go, patch.go, unchanged.go.
 //   - May the component have it? owners.go, shared.go, helm_release.go, moves.go.
+//   - Does an adoption lose values? overwrites.go, fields_reset.go.
 //   - What does a create do with an existing component? existing.go, and package replacements.
 //   - Does the API server accept the change? dry_run*.go, immutable.go, trial_namespace.go, types.go.
 //   - Where does the dry run differ from what the plan shows? compare.go, change/send/staying.go,

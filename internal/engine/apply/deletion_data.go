@@ -6,12 +6,14 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
 // DeletionPlan is what the plan of a deletion passes on to its apply.
@@ -70,36 +72,66 @@ func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObject
 		lines = append(lines, removal.Item.Key)
 	}
 
-	passwords := d.passwordSecretsToKeep(live)
 	for _, removal := range removals {
-		switch {
-		case removal.Orphan:
-			// It stays anyway.
-		case d.Approved != nil && slices.Contains(d.Approved.Passwords, removal.Item.Key):
+		if !removal.Orphan && d.Approved != nil && slices.Contains(d.Approved.Passwords, removal.Item.Key) {
+			removal.KeepData()
 			d.toKeep = append(d.toKeep, removal.Item.ID) // The plan has said so.
-		case slices.Contains(passwords, removal.Item.ID):
-			d.toKeep = append(d.toKeep, removal.Item.ID)
-			lines = append(lines, removal.Item.Key+"   may contain a generated password for the data")
 		}
 	}
-	return lines, nil
+
+	passwords, err := d.unannouncedPasswords(ctx, removals, live)
+	for _, removal := range passwords {
+		d.toKeep = append(d.toKeep, removal.Item.ID)
+		lines = append(lines, removal.Item.Key+"   may contain a generated password for the data")
+	}
+	return lines, err
 }
 
-// passwordSecretsToKeep returns the Secrets that a replacement keeps together with volumes. The create reads the
-// generated values from them, so that a database still accepts its password.
-func (d *deletion) passwordSecretsToKeep(live observe.LiveObjects) []object.ID {
-	switch {
-	case !d.leavesVolumesToCreate():
-		return nil
-	case d.hasRecord:
-		// The record has the generated values, by which the Secrets that contain them can be found.
-		return generated.SecretsWithValues(d.ledger.Record().Generated, live)
+// unannouncedPasswords returns the Secrets that stay with their data although no plan has said so. A replacement has no
+// plan, and a destroy keeps the data that is newer than its plan. The next create reads the generated values from
+// these Secrets, so that a database still accepts its password.
+func (d *deletion) unannouncedPasswords(
+	ctx context.Context, removals []*record.Removal, live observe.LiveObjects,
+) ([]*record.Removal, error) {
+	withValues := generated.SecretsWithValues(d.ledger.Record().Generated, live)
+	secrets := slices.DeleteFunc(slices.Clone(removals), func(removal *record.Removal) bool {
+		id := removal.Item.ID
+		// Only the lost record knew which values were generated, so any Secret may have one.
+		mayHaveValue := slices.Contains(withValues, id) || !d.hasRecord && id.GroupKind() == object.SecretKind
+		return removal.Orphan || live[id] == nil || !mayHaveValue
+	})
+	if len(secrets) == 0 || d.leavesVolumesToCreate() {
+		return secrets, nil
 	}
 
-	// Only the lost record knew which values were generated, so all Secrets stay.
-	return slices.DeleteFunc(slices.Collect(maps.Keys(live)), func(id object.ID) bool {
-		return id.GroupKind() != object.SecretKind
-	})
+	prior, err := d.priorWithPresentPVCs(ctx, removals, live)
+	reasons := preview.PasswordsOfData(&prior, removals, d.namedLosses())
+	return slices.DeleteFunc(secrets, func(removal *record.Removal) bool { return reasons[removal.Item.Key] == "" }), err
+}
+
+// priorWithPresentPVCs returns the state with the present PVCs of the objects that can have got more since the plan.
+func (d *deletion) priorWithPresentPVCs(
+	ctx context.Context, removals []*record.Removal, live observe.LiveObjects,
+) (record.Prior, error) {
+	prior := d.Prior
+	prior.Private.DataOwners = map[string]loss.Snapshot{}
+	maps.Copy(prior.Private.DataOwners, d.Prior.Private.DataOwners)
+
+	var pvcs cluster.PVCLists
+	for _, removal := range removals {
+		id := removal.Item.ID
+		ownsUnnamedPVCs := removal.Spared && loss.IsCustom(id.GroupKind())
+		if live[id] == nil || id.GroupKind() != object.StatefulSetKind && !ownsUnnamedPVCs {
+			continue
+		}
+
+		dataOwner, err := pvcs.DataOwner(ctx, d.access.Cluster, live[id])
+		if err != nil {
+			return prior, d.access.ConnectionError(err)
+		}
+		prior.Private.DataOwners[removal.Item.Key] = loss.Snapshot{DataOwner: dataOwner}
+	}
+	return prior, nil
 }
 
 // leavesVolumesToCreate reports whether this is the deletion of a replacement, and the component has volumes. Only then

@@ -3,30 +3,50 @@ package apply
 import (
 	"context"
 	"fmt"
+	"slices"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/util/retry"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// removeOwnerReferences keeps Kubernetes from deleting objects of the manifests together with the owners that the prune
-// deletes. It comes right before the prune, so that a controller has little time to set them again.
+// removeOwnerReferences keeps Kubernetes from deleting objects together with the owners that the prune deletes. It comes
+// right before the prune, so that a controller has little time to set the references again.
 func (r *runner) removeOwnerReferences(ctx context.Context) error {
-	remove := []cluster.Operation{{Op: "remove", Path: "/metadata/ownerReferences"}}
-	for _, change := range r.plan.Checked.OutliveOwners {
+	for _, planned := range r.plan.Checked.OutliveOwners {
 		err := r.budget.RetryOutage(ctx, func() error {
-			return retry.RetryOnConflict(retry.DefaultRetry, func() error {
-				live, err := r.access.Cluster.Get(ctx, change.Type, change.ID.Namespace, change.ID.Name)
-				if err == nil && len(live.GetOwnerReferences()) > 0 {
-					_, err = r.access.Cluster.PatchUnchanged(ctx, change.Type, live, remove)
-				}
-				return err
-			})
+			return retry.RetryOnConflict(retry.DefaultRetry, func() error { return r.removeOwnersOf(ctx, planned) })
 		})
-		if err != nil && !apierrors.IsNotFound(err) {
-			return fmt.Errorf("removing the owner references of %s: %w", change.ID, err)
+		if err != nil && !cluster.IsGone(err) {
+			return r.access.ConnectionError(fmt.Errorf("removing the owner references of %s: %w", object.IDOf(planned), err))
 		}
 	}
 	return nil
+}
+
+// removeOwnersOf removes the owner references that the plan has seen. An owner that has come since then stays.
+func (r *runner) removeOwnersOf(ctx context.Context, planned *unstructured.Unstructured) error {
+	served, err := r.access.Cluster.Catalog.AnyTypeFor(ctx, planned.GroupVersionKind())
+	if err != nil {
+		return err
+	}
+	live, err := r.access.Cluster.Get(ctx, served, planned.GetNamespace(), planned.GetName())
+	if err != nil {
+		return err
+	}
+
+	// Each removal shifts the later indexes, so the last reference comes first.
+	var operations []cluster.Operation
+	for i, ref := range slices.Backward(live.GetOwnerReferences()) {
+		if slices.ContainsFunc(planned.GetOwnerReferences(), func(seen metav1.OwnerReference) bool { return seen.UID == ref.UID }) {
+			operations = append(operations, cluster.Operation{Op: "remove", Path: fmt.Sprint("/metadata/ownerReferences/", i)})
+		}
+	}
+	if len(operations) > 0 {
+		_, err = r.access.Cluster.PatchUnchanged(ctx, served, live, operations)
+	}
+	return err
 }

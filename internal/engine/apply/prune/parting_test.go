@@ -11,7 +11,7 @@ import (
 
 func TestAnAdoptedSecretIsMarkedOnlyIfItStaysForVolumes(t *testing.T) {
 	for _, keepsData := range []bool{true, false} {
-		removal := &record.Removal{Orphan: true, KeepsData: keepsData}
+		removal := &record.Removal{Orphan: true, Spared: keepsData}
 		removal.Item.ID = object.ID{Kind: "Secret", Namespace: "shop", Name: "login"}
 		removal.Item.Adopted = true
 		if got := offlineRemover().partingOf(removal, &unstructured.Unstructured{}).ForSuccessor; got != keepsData {

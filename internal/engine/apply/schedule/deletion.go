@@ -75,7 +75,7 @@ func (s Step) Due(removals []*record.Removal, hooks []record.Hook) []*record.Rem
 		switch {
 		case removal.Orphan && isHookOf(hooks, hook.PostDelete, removal.Item.ID):
 			// It keeps its ownership labels for now. Otherwise, the hook would adopt it instead of running.
-		case mayServePostDeleteHooks(removal.Item, hooks):
+		case mayServePostDeleteHooks(removal.Item, hooks) && !removal.SparesSecret():
 			staying = append(staying, removal)
 		default:
 			due = append(due, removal)

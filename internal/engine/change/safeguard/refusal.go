@@ -48,7 +48,7 @@ func (g Safeguard) unapproved(ctx context.Context, scan scanResult) []*occupant 
 	// A controller may restore an object that the component has deleted. The plan has shown that deletion.
 	// Another component of the run may just have left a password. Its volumes are judged themselves.
 	return slices.DeleteFunc(slices.Clone(scan.byOutcome[namedLoss]), func(o *occupant) bool {
-		return o.approved || g.deleted[o.id] != nil || o.keptPassword
+		return o.approved || g.deleted[o.id] != nil || o.sparedForOthers
 	})
 }
 

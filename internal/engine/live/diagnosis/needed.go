@@ -17,11 +17,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Needed are objects that pods need, each with the name of one such pod.
+// Needed are objects that pods need, each with one that does, such as "pod web-0" or "Job backup".
 type Needed map[object.ID]string
 
-// FindNeededByPods finds out which of the objects, such as ConfigMaps, are still named by unfinished pods that descend from the
-// ancestors. It lists the pods of each namespace once, and the owners only of pods that name one of the objects. If it
+// FindNeededByPods finds out which of the objects, such as ConfigMaps, are still named by unfinished pods or Jobs that
+// descend from the ancestors. It lists both once for each namespace, and the owners only of those that name an object. If it
 // cannot list the owners, each pod with an owner counts. If it cannot list the pods, the answer is incomplete.
 // Both cases return an error beside the answer.
 func FindNeededByPods(
@@ -76,8 +76,12 @@ func (f *Descendants) neededBy(
 		if !mayDescend && !f.isBelowAny(pods[i].GetUID(), uids) {
 			continue
 		}
+		kind := "pod"
+		if pods[i].GetKind() == object.JobKind.Kind {
+			kind = object.JobKind.Kind
+		}
 		for _, id := range needsOf(&pods[i], asked) {
-			needed[id] = pods[i].GetName()
+			needed[id] = kind + " " + pods[i].GetName()
 		}
 	}
 	return needed

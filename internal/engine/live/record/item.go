@@ -90,6 +90,9 @@ type Traits struct {
 	// Postponed means that the object is no longer rendered, but that only a later apply deletes it. An example
 	// is a ConfigMap that old pods still mount.
 	Postponed bool `json:"postponed,omitempty"`
+	// FormerPVCs are the volumes that the users of a Secret have filled, and that no manifest connects with it any more.
+	// The Secret may still have their password. A name such as "data-db-*" stands for the PVCs of a StatefulSet.
+	FormerPVCs []object.ID `json:"formerClaims,omitempty"`
 	// Ignored are the JSON pointers to the planned fields that are left to others.
 	Ignored []string `json:"ignored,omitempty"`
 	// Converted are the planned values that the schema has demanded in another type.
@@ -100,6 +103,12 @@ type Traits struct {
 	IgnoredPatterns []string `json:"ignoredPatterns,omitempty"`
 	// Changed is the object's entry in the attribute "changes" as the last apply has planned it; empty after an import.
 	Changed string `json:"changed,omitempty"`
+}
+
+// AsksForDeletion reports whether the object's own annotation sets the delete policy "delete". Only that overrides the
+// reasons for which an object is spared. A policy such as orphan-on-delete is a request to keep it.
+func (t Traits) AsksForDeletion() bool {
+	return t.DeleteExplicit && t.DeletePolicy == component.DeleteDelete
 }
 
 // ItemOf returns the inventory entry for a rendered object. It copies the policies, because a refresh or a

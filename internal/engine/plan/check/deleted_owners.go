@@ -50,13 +50,32 @@ func (f *findings) findDeletedWithOwners(ctx context.Context, namedLosses loss.N
 		if err != nil {
 			f.problems = append(f.problems, err)
 		}
-		if owner != nil && pruned[owner.GetUID()] != nil && !loss.IsData(change.ID.GroupKind()) {
-			f.outliveOwners = append(f.outliveOwners, change)
-		} else if owner != nil {
+		switch {
+		case owner == nil:
+		case pruned[owner.GetUID()] != nil && !loss.IsData(change.ID.GroupKind()):
+			f.outliveOwner(change.Live, owner)
+		default:
 			f.notices = append(f.notices, notice.DeletedWithOwner(change.ID, object.IDOf(owner)))
 		}
 	}
+
+	// An operator may have made its custom resource the owner of the Secret with its password.
+	for _, removal := range f.changeSet.Removals {
+		live := f.live[removal.Item.ID]
+		if !removal.Spared || live == nil || loss.IsData(removal.Item.ID.GroupKind()) {
+			continue
+		}
+		if owner := pruned.ownerOf(live, ownerReaderOf(ctx, access), nil); owner != nil {
+			f.outliveOwner(live, owner)
+		}
+	}
 	f.problems = append(f.problems, deleted.checkOrphans(ctx, access, f.changeSet.Removals, f.live, namedLosses)...)
+}
+
+// outliveOwner lets the apply remove the owner references of an object, and announces that write.
+func (f *findings) outliveOwner(live, owner *unstructured.Unstructured) {
+	f.outliveOwners = append(f.outliveOwners, live)
+	f.notices = append(f.notices, notice.OutlivesOwner(object.IDOf(live), object.IDOf(owner)))
 }
 
 // deletesDependents reports whether the apply deletes the live object of a manifest, with the objects that it owns.

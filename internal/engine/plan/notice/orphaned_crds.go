@@ -34,6 +34,9 @@ func orphanedObjects(removals []*record.Removal, reasons map[string]string) (not
 			if !mixed[group] {
 				n.group = group
 			}
+			if removal.Spared {
+				n.advice = cleanUpAdvice
+			}
 			notices = append(notices, n)
 		}
 	}

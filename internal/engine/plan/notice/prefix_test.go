@@ -14,10 +14,10 @@ func TestWarningsNameAnnotationsWithTheirPrefix(t *testing.T) {
 		return Losses(preview.Losses{{Cause: cause}}, nil, "example.com")
 	}
 	for want, notices := range map[string][]Notice{
-		"example.com/delete-policy: delete":    lost(preview.Deletion),
-		"example.com/update-policy: recreate":  lost(preview.Recreation),
-		"example.com/purge-order":              lost(preview.Purge),
-		"example.com/reconcile-policy: absent": Unwanted(object.ID{Kind: "ConfigMap", Name: "old"}, "example.com"),
+		"example.com/delete-policy: delete":       lost(preview.Deletion),
+		"example.com/update-policy: ssa-override": lost(preview.Recreation),
+		"example.com/purge-order":                 lost(preview.Purge),
+		"example.com/reconcile-policy: absent":    Unwanted(object.ID{Kind: "ConfigMap", Name: "old"}, "example.com"),
 	} {
 		if got := strings.Join(Warnings("shop/web", notices)[0].Lines, "\n"); !strings.Contains(got, want) {
 			t.Errorf("the warning does not name %s:\n%s", want, got)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -43,8 +42,7 @@ func (p Planned) WithNoLongerRendered(base record.Baseline) Planned {
 // prunes hooks, and charts rely on that. A hook does leave if its own annotation asks for the deletion, or if it
 // moves to another component.
 func isUnprunedHook(item record.Item, private record.Private) bool {
-	asksForPrune := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete
-	return item.Hook && !asksForPrune && private.MovesTo[item.Key] == ""
+	return item.Hook && !item.AsksForDeletion() && private.MovesTo[item.Key] == ""
 }
 
 // keepFormerHooks keeps the hooks that the chart no longer renders among the planned objects, so that they are not
@@ -95,7 +93,7 @@ func (d *describer) losesCascadeRoot(id object.ID) bool {
 // count, because hooks are normally not pruned.
 func (d *describer) isDeletedByPrune(item record.Item) bool {
 	moves := d.priorOrEmpty().Private.MovesTo[item.Key] != ""
-	return !item.Hook && !moves && !d.isDesired(item.Key) && !PruneOf(d.Baseline.Prior, item, "").Orphan
+	return !item.Hook && !moves && !d.isDesired(item.Key) && !d.prune().RemovalOf(item).Orphan
 }
 
 // containsKey reports whether one of the items has a key.

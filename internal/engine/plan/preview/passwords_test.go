@@ -154,7 +154,7 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 			if test.stays {
 				want = []string{passwordKey}
 			}
-			if diff := cmp.Diff(want, slices.Sorted(maps.Keys(p.KeptPasswords()))); diff != "" {
+			if diff := cmp.Diff(want, slices.Sorted(maps.Keys(p.StillUsed()))); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -163,7 +163,7 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 
 func TestAMaskedNameKeepsAllRemovedSecrets(t *testing.T) {
 	p := newPruning(map[string]string{setKey: strings.Replace(setWithClaim, "login", "(sensitive, 1)", 1)})
-	if diff := cmp.Diff([]string{passwordKey, "Secret/n/unused"}, slices.Sorted(maps.Keys(p.KeptPasswords()))); diff != "" {
+	if diff := cmp.Diff([]string{passwordKey, "Secret/n/unused"}, slices.Sorted(maps.Keys(p.StillUsed()))); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -170,6 +170,13 @@ type component struct {
 	Revision  int64             `json:"revision"`
 	Changes   map[string]string `json:"changes"`
 	Objects   map[string]string `json:"objects"`
+	// Source and ProviderData are only read from the states of earlier releases.
+	Source struct {
+		Files map[string]string `json:"files"`
+	} `json:"source"`
+	ProviderData *struct {
+		Changes map[string]string `json:"changes"`
+	} `json:"provider_data"`
 }
 
 // apply applies the example, and returns its components.
@@ -199,6 +206,9 @@ func (e *example) components() []component {
 		for _, instance := range resource.Instances {
 			var c component
 			e.decode(&c, string(instance.Attributes))
+			if c.ProviderData != nil {
+				c.Changes = c.ProviderData.Changes
+			}
 			if c.Status != "Ready" && c.Status != "Stopped" || len(c.Objects) == 0 {
 				e.t.Fatalf("component %s/%s has status %s and %d objects", c.Namespace, c.Name, c.Status, len(c.Objects))
 			}

@@ -42,7 +42,7 @@ func (f fixture) expectOperable() {
 	expect(p.List(f.ctx), "shop Ready Healthy 1")
 	expect(p.History(f.ctx, "shop"), "Z Ready")
 
-	if f.format >= firstFormatWithTests {
+	if f.format.number >= firstFormatWithTests {
 		expect(p.Values(f.ctx, "shop"), "colour: red")
 		return
 	}

@@ -35,7 +35,7 @@ var writeFixtures = flag.Bool("write", false, "let the writer of each selected f
 // TestCurrentFormat continues from the fixture of the format that the provider writes.
 func TestCurrentFormat(t *testing.T) {
 	testneed.In(t, testneed.Smoke)
-	continueFromFixture(t, newUpgrade(t), record.SchemaVersion)
+	continueFromFixture(t, newUpgrade(t), storedFormat{number: record.SchemaVersion})
 }
 
 // TestFormats continues from the fixtures of former formats.
@@ -46,15 +46,35 @@ func TestFormats(t *testing.T) {
 			if !slices.Contains(releasedFormats, format) && !*writeFixtures {
 				testneed.Long(t)
 			}
-			continueFromFixture(t, u, format)
+			continueFromFixture(t, u, storedFormat{number: format, writer: writers[format]})
 		})
 	}
+
+	concise := storedFormat{number: 15, writer: conciseWriter, hasConcisePlans: true}
+	t.Run(concise.String(), func(t *testing.T) { continueFromFixture(t, u, concise) })
+}
+
+// storedFormat says how a fixture was written.
+type storedFormat struct {
+	number int
+	// writer is a commit, or empty for the current provider.
+	writer string
+	// hasConcisePlans means that the state has its entries in provider_data.
+	hasConcisePlans bool
+}
+
+// String returns the name of the fixture.
+func (f storedFormat) String() string {
+	if f.hasConcisePlans {
+		return strconv.Itoa(f.number) + "-concise"
+	}
+	return strconv.Itoa(f.number)
 }
 
 // continueFromFixture restores a fixture, and continues with the current provider. A fixture is what an
 // apply of testdata/upgrade has left: the state, the objects, and the decompressed content of the
 // provider's own Secrets.
-func continueFromFixture(t *testing.T, u upgrade, format int) {
+func continueFromFixture(t *testing.T, u upgrade, format storedFormat) {
 	t.Helper()
 	t.Parallel()
 	if *writeFixtures {
@@ -70,7 +90,7 @@ func continueFromFixture(t *testing.T, u upgrade, format int) {
 func TestFormat1WithoutRecords(t *testing.T) {
 	testneed.Long(t)
 	u := newUpgrade(t)
-	f := newFixture(t, u, 1)
+	f := newFixture(t, u, storedFormat{number: 1})
 	f.restore()
 	components := f.components()
 	for _, c := range components {
@@ -87,15 +107,15 @@ func TestFormat1WithoutRecords(t *testing.T) {
 
 type fixture struct {
 	*example
-	format int
+	format storedFormat
 	folder string
 }
 
 // newFixture prepares an empty namespace. Its name is fixed, because digests and marks contain it.
-func newFixture(t *testing.T, u upgrade, format int) fixture {
+func newFixture(t *testing.T, u upgrade, format storedFormat) fixture {
 	t.Helper()
 	e := newExample(t, "testdata/upgrade", u.terraform, u.provider, u.kubeconfig)
-	e.namespace = "format-" + strconv.Itoa(format)
+	e.namespace = "format-" + format.String()
 	e.variables = append(e.variables, "-var=namespace="+e.namespace)
 	e.changes = expectedChanges(t, filepath.Join(e.work, "change.tfvars"), e.namespace)
 	e.removeNamespace()
@@ -108,7 +128,7 @@ func newFixture(t *testing.T, u upgrade, format int) fixture {
 		}
 		return true, err
 	}))
-	return fixture{e, format, filepath.Join("testdata", "formats", strconv.Itoa(format))}
+	return fixture{e, format, filepath.Join("testdata", "formats", format.String())}
 }
 
 // holder matches the name of the machine in a record.
@@ -116,12 +136,16 @@ var holder = regexp.MustCompile(`"holder":"[^"]*"`)
 
 // write applies the configuration with the provider that writes the format, and stores the result.
 func (f fixture) write() {
-	if f.format != record.SchemaVersion {
-		_, writer := buildCommit(f.t, writers[f.format])
+	if f.format.writer != "" {
+		_, writer := buildCommit(f.t, f.format.writer)
 		must(f.t, f.dir.Override("kubewave/component", writer))
 	}
-	if f.format > 1 {
+	if f.format.number > 1 {
 		f.followUpgradeGuide()
+	}
+	if f.format.hasConcisePlans {
+		option := []byte(`provider "component" { concise_plans = true }`)
+		must(f.t, os.WriteFile(filepath.Join(f.work, "override.tf"), option, 0o600))
 	}
 	marked, objects := f.marked(f.apply()), f.documents()
 	must(f.t, errors.Join(os.RemoveAll(f.folder), os.MkdirAll(f.folder, 0o755)))

@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,19 +22,26 @@ import (
 // writers are commits that wrote the formats of the record.
 var writers = map[int]string{
 	1: "a386b27", 2: "6a89630", 3: "b882461", 4: "bec59a2", 5: "1d17278", 6: "cb47281", 7: "afddf91", 8: "892f29e", 9: "f765e279",
-	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "3274ed2", 14: "2f03cbf9",
+	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "3274ed2", 14: "2f03cbf9", 15: lastRelease,
 }
 
+// lastRelease is the commit from which the steps of CHANGELOG.md lead.
+const lastRelease = "f7d03ba6"
+
 // releasedFormats are the formats whose writers count as releases.
-var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, lastReleasedFormat}
+var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, 14, 15}
 
-const lastReleasedFormat = 14
-
-// laterReleases are further commits with that format.
+// laterReleases are further commits with format 14.
 var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351", "dcd45890"}
 
-// conciseReleases have the current format. All their examples set concise_plans, so they also run without it.
-var conciseReleases = []string{releaseWithoutHelmMarks, "6d7a80b3"}
+// conciseReleases have format 15. All their examples set concise_plans, so they also run without it.
+var conciseReleases = []string{releaseWithoutHelmMarks, conciseWriter, lastRelease}
+
+// conciseWriter has written the fixture with concise_plans.
+const conciseWriter = "6d7a80b3"
+
+// firstSettledFormat is the first one after which an upgrade plans no update of its own.
+const firstSettledFormat = 14
 
 // In releaseWithoutHelmMarks, a chart's own objects lack Helm's marks when it looks them up.
 const releaseWithoutHelmMarks = "37ccd1c5"
@@ -51,7 +59,7 @@ func TestUpgrades(t *testing.T) {
 	u := newUpgrade(t)
 	releases := map[string]int{}
 	for _, commit := range laterReleases {
-		releases[commit] = lastReleasedFormat
+		releases[commit] = 14
 	}
 	for _, format := range releasedFormats {
 		releases[writers[format]] = format
@@ -91,12 +99,20 @@ func (u upgrade) fromExamples(t *testing.T, tree, earlier string, format int) {
 			if format == 1 {
 				e.followUpgradeGuide()
 			}
-			if format >= lastReleasedFormat {
+			e.followChangelog()
+			if format >= firstSettledFormat && !e.hasFilesInSource() {
 				e.expectEmptyPlanOf(u.provider)
 			}
 			e.continueWith(u.provider, components)
 		})
 	}
+}
+
+// hasFilesInSource reports whether a component has source.files. The upgraded state has them as a map, so the first plan
+// shows an update to an object.
+func (e *example) hasFilesInSource() bool {
+	e.t.Helper()
+	return slices.ContainsFunc(e.components(), func(c component) bool { return c.Source.Files != nil })
 }
 
 var concisePlans = regexp.MustCompile(`(?m)^ *concise_plans += true.*\n`)

@@ -86,6 +86,28 @@ func TestEveryFormatOpensWhole(t *testing.T) {
 	}
 }
 
+func TestChartOptionsMoveBesideSource(t *testing.T) {
+	const moved = `"source":{"helm_chart":{"path":"a"}}`
+	for name, c := range map[string]struct{ stored, want string }{
+		"both are in the chart": {
+			`"source":{"helm_chart":{"path":"a","skip_crds":true,"dependency_update":false}}`,
+			`"dependency_update":false,"skip_crds":true,` + moved,
+		},
+		"only the chart turns one on":  {`"skip_crds":false,"source":{"helm_chart":{"path":"a","skip_crds":true}}`, `"skip_crds":true,` + moved},
+		"only the chart turns one off": {`"skip_crds":true,"source":{"helm_chart":{"path":"a","skip_crds":false}}`, `"skip_crds":true,` + moved},
+		"none is set":                  {moved, moved},
+		"the record lacks its files":   {`"skip_crds":true`, `"skip_crds":true`},
+	} {
+		var rec Record
+		if err := Decode([]byte(`{"schema":15,"inputs":{`+c.stored+`}}`), &rec); err != nil {
+			t.Fatal(name, err)
+		}
+		if got, err := json.Marshal(rec.Inputs); err != nil || string(got) != "{"+c.want+"}" {
+			t.Errorf("%s: got %s, %v", name, got, err)
+		}
+	}
+}
+
 func TestBackupMigratesItsRecord(t *testing.T) {
 	stored := fixture(t, 4, "component.shop")
 	var rec Record

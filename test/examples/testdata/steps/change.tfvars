@@ -1,0 +1,4 @@
+#   ~ ConfigMap/NAMESPACE/shop: data.colour
+#   ~ ConfigMap/NAMESPACE/tools: data.colour
+
+colour = "blue"

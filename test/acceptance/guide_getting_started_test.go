@@ -49,17 +49,19 @@ func TestAccGettingStarted(t *testing.T) {
 
 	s.replace("shop/Chart.yaml", `appVersion: "1.16.0"`, `appVersion: "1.17.0"`)
 	s.briefly("getting-started-upgrade", s.plan())
-	s.completes(s.apply())
+	s.completes(s.applyUnsaved("apply"))
+	s.expectEmptyPlan()
 
 	// The pods of the test cluster run with any image, unless they say otherwise.
 	const wrong = "replicaCount = 3\n    image = { tag = \"1.99\" }\n    podAnnotations = { \"cluster.test/fail\" = \"image-pull\" }"
 	s.replace("main.tf", "replicaCount = 3", wrong)
-	s.replace("main.tf", `"2m"`, `"5s"`)
+	const impatient = "  pod_failure_timeout = \"5s\"\n"
+	s.replace("main.tf", "  values = ", impatient+"  values = ")
 	// The duration of the apply differs from run to run.
 	said := regexp.MustCompile(`after \d+s`).ReplaceAllString(s.applyFails(), "after 8s")
 	s.guide("getting-started-error", said[strings.Index(said, "Error: "):])
 	s.replace("main.tf", wrong, "replicaCount = 3")
-	s.replace("main.tf", `"5s"`, `"2m"`)
+	s.replace("main.tf", impatient, "")
 	s.expectSays(s.apply(),
 		"An apply of component NAMESPACE/shop had failed before this run", "Cause: Deployment shop:", "Apply complete!")
 	s.destroy("shop")

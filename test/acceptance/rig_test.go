@@ -2,7 +2,6 @@ package acceptance
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -464,57 +463,6 @@ func (s *story) apply(args ...string) string {
 	return said
 }
 
-// shownObjects are the attributes of a component that say what it has.
-type shownObjects struct{ Changes, Objects map[string]string }
-
-// changes returns what state has of each component of the shared cluster. It reads the file that Terraform keeps,
-// because to ask the CLI takes longer than most applies.
-func (s *story) changes() map[string]shownObjects {
-	s.Helper()
-	all := map[string]shownObjects{}
-	text, err := os.ReadFile(filepath.Join(s.path, "terraform.tfstate"))
-	if errors.Is(err, os.ErrNotExist) {
-		return all
-	}
-	if err != nil {
-		s.Fatal(err)
-	}
-	var file struct {
-		Resources []struct {
-			Module, Type, Name string
-			Instances          []struct {
-				Key        any `json:"index_key"`
-				Attributes json.RawMessage
-			}
-		}
-	}
-	if err := json.Unmarshal(text, &file); err != nil {
-		s.Fatal(err)
-	}
-	for _, resource := range file.Resources {
-		for _, instance := range resource.Instances {
-			var attributes struct {
-				Cluster string
-				shownObjects
-			}
-			if resource.Type != "component" {
-				continue
-			}
-			if err := json.Unmarshal(instance.Attributes, &attributes); err != nil {
-				s.Fatal(err)
-			}
-			if attributes.Cluster == "" {
-				address := strings.TrimPrefix(resource.Module+".component."+resource.Name, ".")
-				if instance.Key != nil {
-					address += fmt.Sprintf("[%#v]", instance.Key)
-				}
-				all[address] = attributes.shownObjects
-			}
-		}
-	}
-	return all
-}
-
 // applyFails returns what an apply says that fails.
 func (s *story) applyFails(args ...string) string {
 	s.Helper()
@@ -534,53 +482,6 @@ func (s *story) destroy(components ...string) string {
 		}
 	}
 	return said
-}
-
-// state is what Terraform keeps of a component.
-type state struct {
-	Tainted  bool              `json:"-"`
-	Status   string            `json:"status"`
-	Revision int64             `json:"revision"`
-	Objects  map[string]string `json:"objects"`
-}
-
-// states returns what Terraform keeps of each resource.
-func (s *story) states() map[string]state {
-	s.Helper()
-	var printed struct {
-		Values struct {
-			RootModule struct {
-				Resources []struct {
-					Address string `json:"address"`
-					Tainted bool   `json:"tainted"`
-					Values  state  `json:"values"`
-				} `json:"resources"`
-			} `json:"root_module"`
-		} `json:"values"`
-	}
-	if err := json.Unmarshal([]byte(s.terraform(0, "show", "-json")), &printed); err != nil {
-		s.Fatal(err)
-	}
-	states := map[string]state{}
-	for _, resource := range printed.Values.RootModule.Resources {
-		resource.Values.Tainted = resource.Tainted
-		states[resource.Address] = resource.Values
-	}
-	return states
-}
-
-// web returns what Terraform keeps of component.web.
-func (s *story) web() state {
-	s.Helper()
-	return s.states()["component.web"]
-}
-
-// expectState fails when component.web has another status, or is tainted when it should not be.
-func (s *story) expectState(want state) {
-	s.Helper()
-	if web := s.web(); web.Status != want.Status || web.Tainted != want.Tainted {
-		s.Errorf("component.web has status %q (tainted: %v), want %q (%v)", web.Status, web.Tainted, want.Status, want.Tainted)
-	}
 }
 
 // resource finds where an object such as "Deployment.apps/NAMESPACE/web" is served.

@@ -82,12 +82,23 @@ func (t *trial) outcomesOf(c *component, id ID, object States) []outcome {
 		return []outcome{created}
 	case entryAdopts.MatchString(entry):
 		return []outcome{adopted}
+	case entryVerb.FindString(entry) == keptAbsent:
+		return t.outcomesOfUnwanted(c, id)
 	case entryRecreates.MatchString(entry) && wasLeftBehind(object):
 		return []outcome{created, written} // It replaces a hook that Helm or a former component has left behind.
 	case entryWrites.MatchString(entry):
 		return []outcome{written}
 	}
 	return t.outcomesInCluster(c, id, object)
+}
+
+// outcomesOfUnwanted is for an object that must be absent. A plan can only count it if a refresh has looked for it.
+func (t *trial) outcomesOfUnwanted(c *component, id ID) []outcome {
+	wasRefreshed := slices.ContainsFunc(c.entries, func(e entry) bool { return e.id.is(id) && e.before != "" })
+	if wasRefreshed && t.cluster.Writes().on(id).have(Deletes) {
+		return []outcome{deleted}
+	}
+	return []outcome{deleted, uncounted}
 }
 
 // wasLeftBehind reports whether an object has existed without an owner. A replaced component notes that it has left it.

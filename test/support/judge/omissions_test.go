@@ -124,6 +124,19 @@ func TestCreatesAndAdoptions(t *testing.T) {
 	})
 }
 
+func TestCountsOfUnwantedObjects(t *testing.T) {
+	unwanted := func(overview, finding string) story {
+		return story{
+			saved: savedEntry("present", "kept absent (2)"), details: "KEY: to delete", overview: overview, finding: finding,
+			before: "metadata: {annotations: {terraform-provider-component/owner-id: ''}}", writes: "d",
+		}
+	}
+	play(t, "ConfigMap/shop/banned", map[string]story{
+		"it counts as deleted": unwanted("Overview: 1 to delete", ""),
+		"it counts as created": unwanted("Overview: 1 to create", "counts 0 objects as deleted"),
+	})
+}
+
 func TestOmittedCreates(t *testing.T) {
 	const omitted = "was created, but the plan does not say so"
 	play(t, "Service/shop/web", map[string]story{

@@ -202,11 +202,12 @@ resource "terraform_data" "host" {
 	// A variable that decides what there is leaves all open.
 	s.replace("manifests/app.yaml", "name: other}", "name: \"other-${host}\"}")
 	s.replace("data.tf", `replace = 1`, `replace = 2`)
-	// The plan cannot say that one of them exists, so the apply does.
+	// The plan cannot say that one of them exists, so the apply stops before it overwrites a value. The next plan says it.
 	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: other-two}, data: {a: theirs}}")[0])
 	s.expectSays(s.plan(), "The objects of component NAMESPACE/web are not known yet", "post_build.substitute.host",
-		"details = (known after apply)",
-		"This plan cannot tell which of the objects already exist")
+		"details = (known after apply)")
+	s.expectSays(s.applyFails(), "overwrites only what you have approved", "inconsistent final plan")
+	s.expectPrinted("theirs", "ConfigMap/NAMESPACE/other-two", "data", "a")
 	s.expectSays(s.apply(), "1 existing object will be adopted by component NAMESPACE/web", "ConfigMap/NAMESPACE/other-two   no owner")
 	s.expectExists("ConfigMap/NAMESPACE/other-two")
 

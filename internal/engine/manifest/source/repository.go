@@ -185,7 +185,7 @@ func (c RepositoryChart) resolveInIndex(ctx context.Context) (version, digest st
 		at = tagOrDigest.ReplaceAllString(at, "")
 	}
 	if err := c.Access.checkSignaturePolicy(at, c.Verify); err != nil {
-		return "", "", err
+		return "", "", fmt.Errorf("the index lists it at %s: %w", object.StripCredentials(at), err)
 	}
 
 	if entry.Digest != "" {

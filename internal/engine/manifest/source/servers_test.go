@@ -131,9 +131,13 @@ func TestIndexPointsElsewhere(t *testing.T) {
 	_, err := chart.Load(t.Context())
 	wantError(t, err, "require_signature")
 
-	// An archive on a web server belongs to the repository that lists it, so only that block can require a signature.
-	known[len(known)-1].RequireSignature = true
+	// For an archive on a web server, both its own block and that of the index count.
 	chart.Version = "1.0.0"
+	known[len(known)-1].RequireSignature = true
+	_, err = chart.Load(t.Context())
+	wantError(t, err, "the index lists it at "+guarded.URL+"/page-1.0.0.tgz: the provider requires signatures")
+
+	known[len(known)-1].RequireSignature = false
 	if _, err := chart.Load(t.Context()); err != nil {
 		t.Error(err)
 	}

@@ -34,8 +34,7 @@ func (a Downloader) checkSignaturePolicy(address string, verify Verify) error {
 	if verify != (Verify{}) || !a.For(address).RequireSignature {
 		return nil
 	}
-	return errors.New("the provider requires signatures for this registry (require_signature), but the source does not set verify. " +
-		"Add it, or check its spelling: Terraform ignores unknown keys in source")
+	return errors.New("the provider requires signatures for this registry (require_signature), but the source does not set verify. Add it")
 }
 
 // Check returns an error if a key cannot be read.

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
 func TestAPlanWarnsWhenASecretGetsAnEncryptedFile(t *testing.T) {
@@ -41,36 +40,30 @@ func TestAPlanWarnsWhenASecretGetsAnEncryptedFile(t *testing.T) {
 	s.wantOmits(s.planWarnings(), title)
 }
 
-func TestAPlanWarnsOfEncryptedValues(t *testing.T) {
+func TestAPlanRefusesEncryptedValues(t *testing.T) {
 	t.Parallel()
-	const title = "The values of component NAMESPACE/c are still encrypted"
-	encrypted := map[string]any{"password": "ENC[AES256_GCM,data:b25l]", "sops": map[string]any{"mac": "ENC[AES256_GCM,data:dHdv]"}}
+	const password, checksum = "ENC[AES256_GCM,data:b25l,iv:aXY=,tag:dGFn,type:str]", "ENC[AES256_GCM,data:dHdv,iv:aXY=,tag:dGFn,type:str]"
+	encrypted := map[string]any{"password": password, "sops": map[string]any{"mac": checksum}}
 	s := newRig(t).chartStory("c", valueOf("{{ .Values.password }}"))
-	s.setFile("values.yaml", "password: none")
-	warnings := func(argumentsChanged bool) string {
-		found, _ := s.engine.UnusedValues(s.Context(), s.mustPlan(), argumentsChanged, plan.ReportedUnusedValues{})
-		return text(found)
+	wantRefused := func(says string) {
+		t.Helper()
+		_, err := s.plan()
+		s.wantError(err, says, "values_files")
+		s.wantOmits(full(err), "ENC[")
 	}
 
 	s.component.Values = encrypted
-	said := warnings(true)
-	s.wantSays(said, title, "values_files")
-	s.wantOmits(said, "no effect", "ENC[")
-
-	// These values are not those of SOPS.
-	s.component.Values = map[string]any{"sops": map[string]any{"enabled": true}}
-	said = warnings(true)
-	s.wantSays(said, "1 value of component NAMESPACE/c has no effect")
-	s.wantOmits(said, title)
-
+	wantRefused("/data/v would get a value that is still encrypted with SOPS")
 	s.component.Values = nil
-	s.mustApply()
+	s.component.Sensitive = map[string]any{"password": password}
+	wantRefused("/data/v would get a value that is still encrypted with SOPS")
+
+	s.template(valueOf("{{ sha256sum .Values.password }}"))
 	s.component.Sensitive = encrypted
-	s.wantSays(warnings(false), title)
-	s.mustApply()
-	s.compare("", warnings(false))
+	wantRefused("the values contain a file that is still encrypted with SOPS")
 
 	// This chart passes the file on.
-	s.template(valueOf("{{ .Values.password }} {{ .Values.sops.mac }}"))
-	s.compare("", warnings(true))
+	s.template(valueOf("{{ toJson .Values }}"))
+	s.mustApply()
+	s.wantSays(s.field("ConfigMap/app", "data.v").(string), password, checksum)
 }

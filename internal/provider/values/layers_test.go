@@ -71,12 +71,11 @@ func TestOnlyHelm4RefusesALaterDocument(t *testing.T) {
 	// Each of these documents stays below the limit for aliases.
 	aliases := "a: &a " + strings.Repeat("hidden", 5_000) + "\nb: [" + strings.Repeat("*a, ", 100) + "]\n---\n"
 	for later, want := range map[string]string{
-		"b:\n\tc: hidden":                  "line 4",
-		"b: *hidden":                       "not valid YAML",
-		"b: !!int hidden":                  "not valid YAML",
-		"- hidden":                         "must contain a map",
-		"b: hidden\nsops: {mac: 'ENC[…]'}": "encrypted with SOPS",
-		aliases + aliases:                  "aliases",
+		"b:\n\tc: hidden": "line 4",
+		"b: *hidden":      "not valid YAML",
+		"b: !!int hidden": "not valid YAML",
+		"- hidden":        "must contain a map",
+		aliases + aliases: "aliases",
 	} {
 		for attribute, value := range inEachAttribute("a: &hidden 1\n---\n" + later) {
 			if got, _, err := Read(value, 3); err != nil || object.LeafText(got) != `{"a":1}` {

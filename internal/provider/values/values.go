@@ -70,8 +70,6 @@ func ParseSensitive(text string, helmVersion int) (map[string]any, error) {
 		return values, nil
 	case errors.Is(err, inputs.ErrNoMap):
 		return nil, errors.New("the string must contain a map of values. To set values, " + advice)
-	case errors.Is(err, inputs.ErrEncryptedDocument):
-		return nil, fmt.Errorf("the string %w", err)
 	case errors.Is(err, object.ErrAliasGrowth):
 		return nil, fmt.Errorf("the string cannot be read: %w", err)
 	}

@@ -16,8 +16,8 @@ import (
 // unique, so it finds the Secret of a generator under any name, and misses one that an overlay has replaced.
 type EncryptedFiles map[string]string
 
-// sopsChecksum matches the field "mac" of the metadata in YAML, JSON, dotenv and INI.
-var sopsChecksum = regexp.MustCompile(`\b(?:sops_)?mac["']?\s*[:=]\s*["']?(ENC\[AES256_GCM,[^\]]+\])`)
+// sopsChecksum matches the field "mac" of the metadata in YAML, JSON, dotenv and INI, also inside a quoted string.
+var sopsChecksum = regexp.MustCompile(`(?:\b|sops_)mac[\\"']*\s*[:=]\s*[\\"']*(ENC\[AES256_GCM,[^\]]+\])`)
 
 // Add adds a file if it is encrypted.
 func (e EncryptedFiles) Add(name string, text []byte) {
@@ -39,25 +39,38 @@ func (e EncryptedFiles) In(secret *unstructured.Unstructured) []string {
 // sopsValue matches one value that SOPS has encrypted.
 var sopsValue = regexp.MustCompile(`ENC\[AES256_GCM,data:[\w+/=]*,iv:[\w+/=]+,tag:[\w+/=]+,type:\w+\]`)
 
-// Ciphertext returns the sorted JSON pointers to the fields with a value that SOPS has encrypted. It leaves out those
-// that come with the metadata of SOPS, because an application or an operator may decrypt them.
+// HasCiphertext reports whether a text contains a value that SOPS has encrypted.
+func HasCiphertext(text string) bool {
+	// Most texts have none, so the faster search comes first.
+	return strings.Contains(text, "ENC[AES256_GCM,") && sopsValue.MatchString(text)
+}
+
+// Ciphertext returns the sorted JSON pointers to the fields with a value that SOPS has encrypted. It leaves out whole
+// files, because an application or an operator may decrypt them. Such a file is a text or a map with the metadata of SOPS.
 func Ciphertext(obj *unstructured.Unstructured) (pointers []string) {
-	isSecret := obj.GroupVersionKind().GroupKind() == SecretKind
+	kind := obj.GroupVersionKind().GroupKind()
+	if kind == CRDKind {
+		return nil // A schema is large, and has ciphertext only as an example.
+	}
+
+	var wholeFiles []string
 	for at, text := range jsonvalue.Texts(obj.Object) {
-		if isSecret && at[0] == "data" {
-			decoded, _ := base64.StdEncoding.DecodeString(text) // The API server refuses invalid base64.
+		if kind == SecretKind && at[0] == "data" {
+			decoded, _ := base64.StdEncoding.DecodeString(text) // Normalise refuses invalid base64.
 			text = string(decoded)
 		}
+		if !HasCiphertext(text) || sopsChecksum.MatchString(text) {
+			continue
+		}
 
-		switch {
-		case !strings.Contains(text, "ENC[AES256_GCM,") || !sopsValue.MatchString(text):
-			// This is the usual case, so the faster search comes first.
-		case strings.HasSuffix(at.Pointer(), "/sops/mac"):
-			return nil
-		case !sopsChecksum.MatchString(text):
-			pointers = append(pointers, at.Pointer())
+		pointers = append(pointers, at.Pointer())
+		if file, isChecksum := strings.CutSuffix(at.Pointer(), "/sops/mac"); isChecksum {
+			wholeFiles = append(wholeFiles, file+"/")
 		}
 	}
+
 	slices.Sort(pointers)
-	return pointers
+	return slices.DeleteFunc(pointers, func(pointer string) bool {
+		return slices.ContainsFunc(wholeFiles, func(file string) bool { return strings.HasPrefix(pointer, file) })
+	})
 }

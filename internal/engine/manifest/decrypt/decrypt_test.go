@@ -89,6 +89,30 @@ func TestFilesAreDecrypted(t *testing.T) {
 	}
 }
 
+func TestTheContentDecidesIfTheExtensionIsUnknown(t *testing.T) {
+	identity, recipient := ageKey(t)
+	for title, test := range map[string]struct{ sealedAs, name, text string }{
+		"YAML":                     {"a.yaml", "a.yaml.tpl", "password: " + secret + "\n"},
+		"dotenv":                   {"a.env", "config.env.encrypted", "A=" + secret + "\n"},
+		"INI":                      {"a.ini", "a.cfg", "[DEFAULT]\n\n[db]\npassword = " + secret + "\n"},
+		"JSON":                     {"a.json", "ghcr.dockerconfigjson.encrypted", "{\n\t\"auth\": \"" + secret + "\"\n}\n"},
+		"JSON with the key data":   {"a.json", "a.json.encrypted", "{\n\t\"data\": \"/srv\",\n\t\"password\": \"" + secret + "\"\n}\n"},
+		"JSON with a map in data":  {"a.json", "a.json.encrypted", "{\n\t\"data\": {\n\t\t\"a\": \"" + secret + "\"\n\t}\n}\n"},
+		"binary data that is JSON": {"a.bin", "a.json.encrypted", `{"data": "` + secret + `", "other": 1}`},
+	} {
+		t.Run(title, func(t *testing.T) {
+			source := sourceOf(map[string][]byte{test.name: seal(t, test.sealedAs, test.text, sops.Metadata{}, forAge(recipient))})
+			out := decrypted(t, source, Keys{Age: []string{identity}})
+			if diff := cmp.Diff(test.text, textIn(t, out.FS, test.name)); diff != "" {
+				t.Error(diff)
+			}
+			if !strings.Contains(strings.Join(out.Values, " "), secret) {
+				t.Errorf("plans would only mask %q", out.Values)
+			}
+		})
+	}
+}
+
 // plain are files that are not encrypted, though some look a little like it.
 var plain = map[string][]byte{
 	"Chart.yaml":               []byte("name: a\nversion: 1.0.0\n"),

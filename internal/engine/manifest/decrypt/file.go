@@ -94,7 +94,7 @@ func (f *format) decryptOne(text []byte, keys *client) (clear []byte, values []s
 	}
 	clear, err = store.EmitPlainFile(tree.Branches)
 	if err != nil {
-		// For example, the file was encrypted as JSON, but is called config.txt. SOPS takes that for binary data.
+		// The content does not fit the format, as a nested map does not fit dotenv.
 		return nil, nil, fmt.Errorf("the file is encrypted with SOPS, but not as %s, which its file extension stands for. "+
 			"Use the extension of its format, or encrypt it again", f.name)
 	}

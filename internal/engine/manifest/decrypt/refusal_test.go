@@ -61,10 +61,7 @@ func TestDamagedFiles(t *testing.T) {
 		"the recipients are gone":             {"a.yaml", regexpReplace(text, `(?s)    age:.*?    lastmodified`, "    lastmodified"), "does not name a key"},
 		"the date is none":                    {"a.yaml", regexpReplace(text, `lastmodified: .*`, `lastmodified: "soon"`), "cannot be read as YAML"},
 		"JSON that ends early":                {"a.json", strings.TrimSuffix(strings.TrimSpace(sealed("a.json", `{"a": "`+secret+`"}`)), "}"), "is not valid JSON"},
-		"JSON in a file that is binary":       {"a.txt", sealed("a.json", `{"a": "`+secret+`"}`), "but not as binary, which its file extension stands for"},
-		"YAML in a file that is binary":       {"a.yaml.tpl", text, `encrypted with SOPS as YAML, but its extension ".tpl" stands for binary`},
-		"dotenv in a file that is binary":     {"env.prod", sealed("a.env", "A="+secret+"\n"), "encrypted with SOPS as dotenv"},
-		"INI in a file that is binary":        {"a.cfg", sealed("a.ini", "[a]\nb = "+secret+"\n"), "encrypted with SOPS as INI"},
+		"YAML with another name was changed":  {"a.yaml.enc", strings.SplitAfterN(text, "\n", 2)[1], "checksum (MAC) does not match"},
 		"dotenv with a line that is none":     {"a.env", secret + "\n" + sealed("a.env", "A="+secret+"\n"), "cannot be read as dotenv"},
 		"INI with metadata of another format": {"a.ini", "[sops]\nmac = x\nage__list_7__map_enc = x\n", "cannot be read as INI"},
 	}

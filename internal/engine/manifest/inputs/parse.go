@@ -5,17 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // ErrNoMap means that a text is valid YAML, but a list or a single value. It continues the name of the text.
 var ErrNoMap = errors.New(`must contain a map of values, such as "replicas: 2"`)
-
-// ErrEncryptedDocument means that a later document of a string is ciphertext. It continues the name of the string.
-var ErrEncryptedDocument = errors.New("has a document that is encrypted with SOPS. " +
-	"To decrypt it, put the file into the source, name it in values_files, and add a decryption block")
 
 var (
 	// syntaxError matches those messages of the YAML parser that never quote the text.
@@ -40,11 +35,6 @@ func DecodeValues(text []byte, helmVersion int) (map[string]any, error) {
 	documents, err := decodeDocuments(text, helmVersion)
 	if err != nil || len(documents) == 0 {
 		return nil, err
-	}
-
-	// Nothing decrypts a string, so the ciphertext of a later document would override the values before it.
-	if slices.ContainsFunc(documents[1:], isEncrypted) {
-		return nil, ErrEncryptedDocument
 	}
 	return MergeValues(documents...), nil
 }
@@ -80,7 +70,7 @@ func decodeDocuments(text []byte, helmVersion int) ([]map[string]any, error) {
 // unquotedError describes an error in a text with values. It does not quote the text, which may contain secrets.
 func unquotedError(what string, err error) error {
 	switch {
-	case errors.Is(err, ErrNoMap), errors.Is(err, ErrEncryptedDocument):
+	case errors.Is(err, ErrNoMap):
 		return fmt.Errorf("%s %w", what, err)
 	case errors.Is(err, object.ErrAliasGrowth):
 		return fmt.Errorf("%s cannot be read: %w", what, err)

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -21,7 +22,7 @@ func TestASecretGeneratorRefusesEncryptedVariables(t *testing.T) {
 				"kustomization.yaml":      "{namePrefix: shop-, resources: [base]}",
 				"base/kustomization.yaml": "secretGenerator: [{name: login, envs: [login.env]}]", "base/login.env": text,
 			}))
-			wantProblems(t, err, "the file base/login.env is encrypted with SOPS. To decrypt it, add a decryption block")
+			wantProblems(t, err, "/data/password, /data/sops_mac would get a value that is still encrypted with SOPS")
 			if strings.Contains(err.Error(), "ENC[") {
 				t.Errorf("the error has a value: %v", err)
 			}
@@ -40,10 +41,10 @@ func TestCiphertextThatPasses(t *testing.T) {
 		"a whole JSON file":       {generator, `{"sops": {"mac": "` + sopsMAC + `"}}`, []string{"login"}},
 		"a whole INI file":        {generator, "[sops]\nmac      = " + sopsMAC, []string{"login"}},
 		"a file about a network":  {generator, "sops:\n  mac: 00:11:22:33:44:55", nil},
-		"a ConfigMap":             {"configMapGenerator: [{name: login, envs: [login], files: [login]}]", encryptedEnv, nil},
+		"a file in a ConfigMap":   {"configMapGenerator: [{name: login, files: [login]}]", encryptedEnv, nil},
 		"a base that is replaced": {"{resources: [base], secretGenerator: [{name: login, behavior: replace, envs: [login]}]}", "a=b", nil},
 		"the manifest of a Secret": {
-			"resources: [login]", `{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {sops_mac: "` + sopsMAC + `"}}`, nil,
+			"resources: [login]", `{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {file: "sops_mac=` + sopsMAC + `"}}`, nil,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -54,6 +55,27 @@ func TestCiphertextThatPasses(t *testing.T) {
 			if diff := cmp.Diff(test.warnsOf, out.Encrypted.In(out.Manifests[0].Object)); diff != "" {
 				t.Error(diff)
 			}
+		})
+	}
+}
+
+func TestNoFormatRendersCiphertext(t *testing.T) {
+	const secret = "{apiVersion: v1, kind: Secret, metadata: {name: db, annotations: {%s}}, stringData: {url: 'postgres://app:%s@db'}}"
+	withHook := func(event string) map[string]string {
+		return map[string]string{
+			"Chart.yaml":       "{apiVersion: v2, name: app, version: 1.0.0}",
+			"templates/a.yaml": fmt.Sprintf(secret, "helm.sh/hook: '"+event+"'", "{{ .Values.password }}"), "values.yaml": "password: " + sopsMAC,
+		}
+	}
+	for name, source := range map[string]map[string]string{
+		"plain YAML":                   {"a.yaml": fmt.Sprintf(secret, "", sopsMAC)},
+		"the variables of a ConfigMap": {"kustomization.yaml": "configMapGenerator: [{name: login, envs: [a.env]}]", "a.env": encryptedEnv},
+		"a chart":                      withHook(""),
+		"a delete hook":                withHook("pre-delete"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := new(Renderer).Render(t.Context(), files(t, source))
+			wantProblems(t, err, "would get a value that is still encrypted with SOPS")
 		})
 	}
 }

@@ -89,7 +89,6 @@ func buildObjects(ctx context.Context, surveyed *survey) ([]object.Manifest, err
 
 	manifests, problems := resourcesOf(surveyed, result)
 	problems = append(problems, alteredValues(src.FS, surveyed.remotes.files, manifests)...)
-	problems = append(problems, surveyed.refuseCiphertext(manifests)...)
 	return manifests, errors.Join(problems...)
 }
 

@@ -38,8 +38,8 @@ type survey struct {
 	problems []error
 	notes    []string
 	charts   charts
-	// encryptedEnvs and encryptedFiles are those in the fields envs and files of secret generators.
-	encryptedEnvs, encryptedFiles object.EncryptedFiles
+	// encryptedFiles are those in the field files of secret generators.
+	encryptedFiles object.EncryptedFiles
 	// namespace is that of the current kustomization, or of the nearest one that leads to it.
 	namespace string
 	// pluginFolder is the folder of the kustomization whose generators, transformers or validators are being read. The
@@ -65,7 +65,6 @@ func newSurvey(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.T
 	// Each chart adds to these. Without a prefix, rescoped only copies the stored values.
 	s.charts.Repeatable = true
 	s.charts.Generated = rescoped(in.Generated, "", "")
-	s.encryptedEnvs = object.EncryptedFiles{}
 	s.encryptedFiles = object.EncryptedFiles{}
 
 	s.visitFolder(src.Root())

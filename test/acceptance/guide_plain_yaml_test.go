@@ -17,9 +17,6 @@ jobs: {}
 	s.expectSays(s.refused(), "values.yaml, document 1, line 1: apiVersion is missing", "list it in .component-ignore")
 
 	s.file("manifests/.component-ignore", "values.yaml\n")
-	s.expectSays(s.refused(), `only works beside a .component-config.yaml, so add one with the line "templateSuffix: .tpl"`)
-
-	s.file("manifests/.component-config.yaml", "templateSuffix: .tpl\n")
 	s.apply()
 	s.expectExists(oneMapID)
 	s.expectPrinted("{{ $labels.job }} is down", "ConfigMap/NAMESPACE/alerts", "data", "text")

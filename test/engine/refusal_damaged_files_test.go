@@ -145,7 +145,7 @@ func lacksIdentity(document any) bool {
 	return content["apiVersion"] == nil || content["kind"] == nil || metadata["name"] == nil
 }
 
-func TestABrokenFileBlocksOnlyTheRemovalOfItsObjects(t *testing.T) {
+func TestABrokenFileFailsThePlanUntilItIsIgnored(t *testing.T) {
 	t.Parallel()
 	inJSON := func(name string) string {
 		return `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "` + name + `"}}`
@@ -153,9 +153,7 @@ func TestABrokenFileBlocksOnlyTheRemovalOfItsObjects(t *testing.T) {
 	s := newRig(t).story("c", "")
 	files := source.Files{
 		"a.yaml":       settings,
-		"copy.json":    inJSON("settings"),
-		"broken.json":  strings.Replace(inJSON("never"), ",", "", 1),
-		"package.json": `{"name": "extra", "vers`,
+		"package.json": `{"name": "extra"}`,
 		"extra.json":   inJSON("extra"),
 		"off.json":     inJSON("off"),
 		"web.json":     inJSON("web"),
@@ -173,9 +171,17 @@ func TestABrokenFileBlocksOnlyTheRemovalOfItsObjects(t *testing.T) {
 	files["web.json"] = strings.Replace(inJSON("web"), ",", "", 1)
 	s.component.Source = files
 	_, err := s.plan()
-	s.wantError(err, "A file that cannot be read would remove an object", s.place("ConfigMap/NAMESPACE/web"), "web.json", "Correct that file")
-	s.wantOmits(full(err), "broken.json", "copy.json", "package.json")
+	s.wantError(err, `files["web.json"]: the file is not valid JSON in line 1`)
+	s.wantOmits(full(err), "package.json")
 
+	s.setFile("web.json", inJSON("web"))
+	s.setFile("tsconfig.json", "// for the editor\n{}")
+	s.wantRefused(`files["tsconfig.json"]`, "If this file is not a manifest")
+	s.setFile(".component-ignore", "tsconfig.json\r\n")
+	s.mustApply()
+
+	// A destroy needs no source.
+	s.setFile("web.json", "{")
 	s.mustDestroy()
 	s.compare(true, s.live("ConfigMap/web") == nil)
 }

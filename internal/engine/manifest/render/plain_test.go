@@ -103,33 +103,29 @@ func TestPlainRefusals(t *testing.T) {
 	}
 }
 
-func TestOptionalFiles(t *testing.T) {
-	inJSON := func(metadata string) string {
-		return "{\n\t" + `"apiVersion": "v1", "kind": "ConfigMap", "metadata": {` + metadata + `}, "data": {"v": "a\/b \ud83d\ude00"}}`
+func TestWhichFilesAreManifests(t *testing.T) {
+	inJSON := func(name string) string {
+		return "{\n\t" + `"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "` + name + `"}, ` +
+			`"data": {"v": "a\/b \ud83d\ude00 \u0085\u007f \"no\""}}`
 	}
 	in := files(t, map[string]string{
-		"a.yaml": configMap("a"), "b.YAML": configMap("b"), "c.json": inJSON(`"name": "c"`) + inJSON(`"name": "d"`),
-		"package.json": `{"name": "shop"}`, "schema.json": `{"required": ["apiVersion", "kind"]}`, "settings.json": "// comment", "README.md": "text",
-		"copy.json": inJSON(`"name": "a", "namespace": "shop"`), "nameless.json": inJSON(""), "third": configMap("e"), "values.yaml": "a: 1",
+		"a.yaml": configMap("a"), "b.YAML": configMap("b"), "c.json": inJSON("c") + `{"name": "shop"}` + inJSON("d"),
+		"package.json": `{"name": "shop"}`, "schema.json": `{"required": ["apiVersion", "kind"]}`, "README.md": "text",
+		"third": configMap("e"),
 	})
-	in.Files.Inline, in.Release.Namespace, in.Files.Attached = true, "shop", []string{"values.yaml"}
+	in.Files.Inline = true
 	out := mustRender(t, in)
 	if got := manifest(t, out, "ConfigMap/d").Object.Object["data"]; len(out.Manifests) != 4 ||
-		!cmp.Equal(got, map[string]any{"v": "a/b \U0001F600"}) {
-		t.Errorf("got %v with %v", ids(out.Manifests), got)
+		!cmp.Equal(got, map[string]any{"v": "a/b \U0001F600 \u0085\u007f \"no\""}) {
+		t.Errorf("got %v with %q", ids(out.Manifests), got)
 	}
-	want := []string{
-		`files["copy.json"] is not deployed: it repeats the object of files["a.yaml"]`,
-		`files["nameless.json"] is not deployed: metadata.name`,
-		`files["third"] is not deployed: its name does not end in`,
-		`files["values.yaml"] is not deployed: `,
-	}
+	want := []string{`files["third"] is not deployed: its name does not end in`}
 	if !slices.EqualFunc(out.Unused, want, strings.HasPrefix) {
 		t.Errorf("got %q, want %q", out.Unused, want)
 	}
 }
 
-func TestOptionalFilesOfIncludedFolders(t *testing.T) {
+func TestUnlistedManifestsOfIncludedFolders(t *testing.T) {
 	in := files(t, map[string]string{
 		"app/.component-config.yaml": "includedKustomizations: [../base]", "app/kustomization.yaml": "resources: [../base]",
 		"base/a.yaml": configMap("a"), "base/b.YAML": configMap("b"),
@@ -141,14 +137,16 @@ func TestOptionalFilesOfIncludedFolders(t *testing.T) {
 }
 
 func TestKustomizationInAnotherCase(t *testing.T) {
-	for content, warns := range map[string]bool{
+	for content, isRefused := range map[string]bool{
 		"resources: [a.yaml]": true,
 		"{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization, resources: [a.yaml]}": true,
 		"{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: a}}":  false,
 	} {
-		notes := mustRender(t, files(t, map[string]string{"a.yaml": configMap("a"), "kustomization.YAML": content})).Unused
-		if strings.Contains(strings.Join(notes, "\n"), "deployed as plain files") != warns {
-			t.Errorf("%s: got %q", content, notes)
+		_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{"a.yaml": configMap("a"), "kustomization.YAML": content}))
+		if isRefused {
+			wantProblems(t, err, "kustomization.YAML: kustomize does not know this spelling of the name")
+		} else {
+			wantProblems(t, err)
 		}
 	}
 }
@@ -192,35 +190,32 @@ func TestFurtherJSONObjectsLeaveTheFirstAsItIs(t *testing.T) {
 	}
 }
 
-func TestIgnoredTextAfterAJSONObjectGetsANote(t *testing.T) {
+func TestTextAfterAJSONObjectIsNeverIgnored(t *testing.T) {
 	a, b, c := configMapInJSON("a"), configMapInJSON("b"), configMapInJSON("hidden")
 	typo := func(text string) string { return strings.TrimSuffix(text, "}") + ",}" }
 	for name, test := range map[string]struct {
-		text    string
-		objects int
-		hasNote bool
+		text string
+		// These are the numbers of objects; 0 for an error.
+		inYAML, inJSON int
 	}{
-		"the first has a comma too many":  {typo(a) + "\n" + c, 1, true},
-		"the second has a comma too many": {a + "\n" + typo(b) + "\n" + c, 1, true},
-		"the second is cut off":           {a + "\n" + strings.TrimSuffix(c, "}"), 1, true},
-		"a comma is between them":         {a + ",\n" + c, 1, true},
-		"a comment is between them":       {a + "\n# next\n" + c, 1, true},
-		"a later document has two":        {a + "\n---\n" + b + "\n" + c, 2, true},
-		"all are valid":                   {a + "\n" + b + "\n" + c, 3, false},
-		"the only one has a comma":        {typo(a), 1, false},
-		"a comment follows":               {a + "\n# the end\n", 1, false},
-		"YAML follows":                    {a + "\n---\n" + configMap("b") + "...\n", 2, false},
+		"the first has a comma too many":  {typo(a) + "\n" + c, 0, 0},
+		"the second has a comma too many": {a + "\n" + typo(b) + "\n" + c, 0, 0},
+		"the second is cut off":           {a + "\n" + strings.TrimSuffix(c, "}"), 0, 0},
+		"a comma is between them":         {a + ",\n" + c, 0, 0},
+		"a comment is between them":       {a + "\n# next\n" + c, 0, 0},
+		"a later document has two":        {a + "\n---\n" + b + "\n" + c, 0, 0},
+		"all are valid":                   {a + "\n" + b + "\n" + c, 3, 3},
+		"the only one has a comma":        {typo(a), 1, 0},
+		"a comment follows":               {a + "\n# the end\n", 1, 0},
+		"YAML follows":                    {a + "\n---\n" + configMap("b") + "...\n", 2, 0},
 	} {
-		for _, file := range []string{"all.yaml", "all.json"} {
+		for file, objects := range map[string]int{"all.yaml": test.inYAML, "all.json": test.inJSON} {
 			t.Run(name+" in "+file, func(t *testing.T) {
-				out := mustRender(t, files(t, map[string]string{file: test.text}))
-				var want []string
-				if test.hasNote {
-					want = append(want, file+" is only deployed in part: the text after one of its JSON objects is ignored. "+
-						"Correct the JSON, or put a line with --- between the objects.")
-				}
-				if diff := cmp.Diff(want, out.Unused); diff != "" || len(out.Manifests) != test.objects {
-					t.Errorf("got %v; the notes: %s", ids(out.Manifests), diff)
+				out, err := new(Renderer).Render(t.Context(), files(t, map[string]string{file: test.text}))
+				if objects == 0 {
+					wantProblems(t, err, file)
+				} else if err != nil || len(out.Manifests) != objects {
+					t.Errorf("got %v, %v", out, err)
 				}
 			})
 		}

@@ -158,7 +158,7 @@ func TestKindOfSource(t *testing.T) {
 			false, []string{"ConfigMap/b from b.yaml, document 1, line 1"},
 		},
 		"plain YAML": {
-			map[string]string{"b.yaml": configMap("b"), "c.yml": configMap("c"), "d.txt": "x", "e.json": "{"},
+			map[string]string{"b.yaml": configMap("b"), "c.yml": configMap("c"), "d.txt": "x", "e.json": "{}"},
 			false, []string{"ConfigMap/b from b.yaml, document 1, line 1", "ConfigMap/c from c.yml, document 1, line 1"},
 		},
 	}

@@ -5,6 +5,9 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"golang.org/x/text/encoding/unicode"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 const strayAdvice = "If this file is not a manifest"
@@ -63,4 +66,44 @@ func TestAStrayFileThatTheUserHasNamed(t *testing.T) {
 	if err == nil || strings.Contains(err.Error(), strayAdvice) {
 		t.Errorf("want an error without advice for the only file, got: %v", err)
 	}
+}
+
+func TestTheIgnoreFileWorksWithoutTemplates(t *testing.T) {
+	const patterns = "# for the editor\ntsconfig.json\ndocs/\n/old-*.yaml\n!old-but-needed.yaml\ncaf\u00e9.json\n"
+	contents := map[string]string{
+		"app/a.yaml": configMap("a") + "data: {text: '{{ $labels.job }}'}\n", "app/tsconfig.json": "// comment\n{}",
+		"app/docs/chart/Chart.yaml": "name: example", "app/old-one.yaml": configMap("old"), "app/caf\u00e9.json": "{",
+		"app/old-but-needed.yaml": configMap("needed"), "app/sub/old-two.yaml": configMap("two"),
+		// Only the file of the rendered folder counts.
+		".component-ignore": "a.yaml",
+	}
+	inApp := func() spec.Input {
+		in := files(t, contents)
+		in.Files.Path = "app"
+		return in
+	}
+
+	crlf := strings.ReplaceAll(patterns, "\n", "\r\n")
+	for form, text := range map[string]string{
+		"Unix": patterns, "Notepad": "\ufeff" + crlf, "PowerShell": inUTF16(unicode.LittleEndian, crlf),
+		"no final line break": strings.TrimSpace(patterns), "trailing spaces": strings.ReplaceAll(patterns, "\n", "  \n"),
+	} {
+		t.Run(form, func(t *testing.T) {
+			contents["app/.component-ignore"] = text
+			if out := mustRender(t, inApp()); len(out.Manifests) != 3 {
+				t.Errorf("got %v", ids(out.Manifests))
+			}
+
+			// The ignore file itself is not needed afterwards, so it changes no digest of a source.
+			needs, err := Needs(inApp())
+			want := []string{"app/a.yaml", "app/old-but-needed.yaml", "app/sub/old-two.yaml"}
+			if diff := cmp.Diff(want, needs.Files); err != nil || diff != "" {
+				t.Errorf("%v\n%s", err, diff)
+			}
+		})
+	}
+
+	contents["app/.component-ignore"] = strings.Replace(patterns, "tsconfig.json", "", 1)
+	_, err := new(Renderer).Render(t.Context(), inApp())
+	wantProblems(t, err, strayAdvice+", list it in app/.component-ignore")
 }

@@ -8,8 +8,11 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
@@ -28,11 +31,10 @@ func readFile(src tree.Tree, file string) ([]object.Manifest, error) {
 
 	text = object.UTF8(text)
 	values, end, syntaxErr := leadingJSON(text)
-	switch isJSON := strings.EqualFold(path.Ext(file), ".json"); {
+	isJSON := strings.EqualFold(path.Ext(file), ".json")
+	switch {
 	case isJSON && syntaxErr != nil:
-		// The message of the parser would quote the text, which may contain a secret.
-		return nil, &object.Error{Origin: src.Origin(file), Err: fmt.Errorf(
-			"the file is not valid JSON in line %d. Correct it.%s", lineOf(text, syntaxErr), adviceIfStray(src))}
+		return nil, invalidJSONError(src, file, text, syntaxErr)
 	case isJSON:
 		text = asDocuments(slices.DeleteFunc(values, isOtherJSON))
 	case len(values) > 1 && text[end-1] == '}':
@@ -49,13 +51,15 @@ func readFile(src tree.Tree, file string) ([]object.Manifest, error) {
 }
 
 // leadingJSON returns the JSON values with which a text begins, and where the last one ends. The error is about the rest.
-func leadingJSON(text []byte) (values []any, end int64, _ error) {
-	decoder := jsonvalue.Decoder(text)
+func leadingJSON(text []byte) (values []json.RawMessage, end int64, _ error) {
+	decoder := json.NewDecoder(bytes.NewReader(text))
 	for {
-		var value any
-		if err := decoder.Decode(&value); errors.Is(err, io.EOF) {
+		var value json.RawMessage
+		err := decoder.Decode(&value)
+		if errors.Is(err, io.EOF) {
 			return values, end, nil
-		} else if err != nil {
+		}
+		if err != nil {
 			return values, end, err
 		}
 		values = append(values, value)
@@ -63,33 +67,65 @@ func leadingJSON(text []byte) (values []any, end int64, _ error) {
 	}
 }
 
-// lineOf returns the line of a syntax error. A text that ends too early has it in its last line.
-func lineOf(text []byte, err error) int {
-	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		text = text[:min(syntax.Offset, int64(len(text)))]
+// invalidJSONError names the line of a syntax error. The message of the parser would quote the text, which may contain
+// a secret.
+func invalidJSONError(src tree.Tree, file string, text []byte, syntaxErr error) error {
+	// A text that ends too early has its mistake in the last line.
+	before := text
+	if syntax, ok := errors.AsType[*json.SyntaxError](syntaxErr); ok {
+		before = text[:min(syntax.Offset, int64(len(text)))]
 	}
-	return bytes.Count(bytes.TrimRight(text, "\n"), []byte("\n")) + 1
+	line := bytes.Count(bytes.TrimRight(before, "\r\n"), []byte("\n")) + 1
+
+	message := fmt.Sprintf("the file is not valid JSON in line %d. Correct it", line)
+	if bytes.IndexByte(text, 0) >= 0 {
+		message = "the file is not valid JSON, but binary, encrypted, or in another encoding. Restore it, or save it as UTF-8"
+	}
+	if src.File == "" {
+		message += ". If this file is not a manifest, " + howToLeaveOut(src)
+	}
+	return &object.Error{Origin: src.Origin(file), Err: errors.New(message)}
 }
 
-// isOtherJSON reports whether a value is not meant as a manifest, like package.json or a dashboard. Two of the three
-// signs of a manifest suffice, so that a misspelt one is an error.
-func isOtherJSON(value any) bool {
+// isOtherJSON reports whether a value is not meant as a manifest, like package.json or a dashboard.
+func isOtherJSON(text json.RawMessage) bool {
+	var value any
+	_ = jsonvalue.Decoder(text).Decode(&value) // The text has been parsed before.
+	return !hasManifest(value)
+}
+
+// hasManifest reports whether a value is a manifest, or a list with one. Two of the three signs suffice, so that a
+// misspelt one is an error.
+func hasManifest(value any) bool {
 	if list, isList := value.([]any); isList {
-		return !slices.ContainsFunc(list, func(item any) bool { return !isOtherJSON(item) })
+		return slices.ContainsFunc(list, hasManifest)
 	}
 
 	content, _ := value.(map[string]any)
 	hasVersion := content["apiVersion"] != nil
 	hasKind := content["kind"] != nil
 	hasBody := content["metadata"] != nil || content["items"] != nil
-	return !(hasVersion && hasKind || hasBody && (hasVersion || hasKind))
+	return (hasVersion && hasKind) || (hasBody && (hasVersion || hasKind))
 }
 
-// asDocuments writes values as YAML documents, because the parser of YAML rejects some valid JSON.
-func asDocuments(values []any) []byte {
+var jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+// asDocuments writes values as YAML documents. The parser of YAML rejects some escapes of JSON, so the strings are
+// quoted again. Everything else stays, so that it reports repeated keys and invalid characters as in any manifest.
+func asDocuments(values []json.RawMessage) []byte {
+	quote := func(literal []byte) []byte {
+		var text string
+		if !utf8.Valid(literal) || json.Unmarshal(literal, &text) != nil {
+			return literal
+		}
+		return strconv.AppendQuoteToASCII(nil, text)
+	}
+
 	documents := make([][]byte, len(values))
 	for i, value := range values {
-		documents[i], _ = json.Marshal(value) // The value has come from JSON.
+		var compact bytes.Buffer
+		_ = json.Compact(&compact, value) // The value has been parsed before.
+		documents[i] = jsonString.ReplaceAllFunc(compact.Bytes(), quote)
 	}
 	return bytes.Join(documents, []byte("\n---\n"))
 }
@@ -108,23 +144,4 @@ func hasUnreadText(text []byte) bool {
 			return !errors.Is(err, io.EOF)
 		}
 	}
-}
-
-// NotesOnUnlisted returns notes about manifests such as a.json beside a kustomization file that was generated for an
-// included folder of templates. That file only lists .yaml and .yml files.
-func NotesOnUnlisted(src tree.Tree, kustomization string) (notes []string) {
-	if src.Evaluated == nil || tree.Exists(src.Source, src.Evaluated.Source(kustomization)) {
-		// Only templates get a generated kustomization file. One that exists in the source is the author's own.
-		return nil
-	}
-
-	src.Path = path.Dir(kustomization)
-	files, _ := src.ManifestFiles()
-	for _, file := range slices.DeleteFunc(files, object.IsYAMLFile) {
-		if found, err := readFile(src, file); len(found) > 0 || err != nil && object.IsManifestFile(file) {
-			notes = append(notes,
-				src.Origin(file).File+" is not deployed. To deploy it, list it in a kustomization file of the included folder.")
-		}
-	}
-	return notes
 }

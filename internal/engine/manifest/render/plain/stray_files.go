@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 
 	"go.yaml.in/yaml/v3"
 
@@ -29,25 +30,12 @@ func explainStrayFile(src tree.Tree, text []byte, err error) error {
 	return errors.Join(problems...)
 }
 
-// adviceIfStray returns a sentence for a file that may be no manifest. It is empty if the user has named the file.
-func adviceIfStray(src tree.Tree) string {
-	if src.File != "" {
-		return ""
-	}
-	return " If this file is not a manifest, " + howToLeaveOut(src)
-}
-
 // howToLeaveOut returns the advice that works for a source.
 func howToLeaveOut(src tree.Tree) string {
-	switch {
-	case src.Inline:
+	if src.Inline {
 		return "remove it from files"
-	case src.Evaluated != nil:
-		// The folder has templates already. A new suffix would turn them into plain files.
-		return "list it in " + template.IgnoreFile
 	}
-	return fmt.Sprintf(`list it in %s. That only works beside a %s, so add one with the line "templateSuffix: .tpl"`,
-		template.IgnoreFile, template.ConfigFile)
+	return "list it in " + path.Join(src.Root(), template.IgnoreFile)
 }
 
 // mayBeManifest reports whether a text is invalid YAML, or has a document with a field that identifies an object.

@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/go-git/go-git/v5/plumbing/format/gitignore"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -21,8 +19,9 @@ type group struct {
 	folder string
 	config config
 	values map[string]any
-	ignore gitignore.Matcher
-	files  []string // paths in FS, sorted
+	// isIgnored reports whether the folder's [IgnoreFile] matches a path in FS.
+	isIgnored func(name string) bool
+	files     []string // paths in FS, sorted
 	// readable contains all files that templates can read, by their paths relative to the folder.
 	readable map[string]string
 	// isIncluded is true for an entry of includedKustomizations, and false for the rendered folder.
@@ -169,19 +168,8 @@ func (g *group) listFiles() error {
 		g.readable[g.relativePath(name)] = name
 	}
 
-	text, err := fs.ReadFile(g.in.FS, path.Join(g.folder, IgnoreFile))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	var patterns []gitignore.Pattern
-	for line := range strings.Lines(string(object.UTF8(text))) {
-		line = strings.TrimRight(line, "\r\n")
-		if !strings.HasPrefix(line, "#") && strings.TrimSpace(line) != "" {
-			patterns = append(patterns, gitignore.ParsePattern(line, nil))
-		}
-	}
-	g.ignore = gitignore.NewMatcher(patterns)
-	return nil
+	g.isIgnored, err = ReadIgnoreFile(g.in.FS, g.folder)
+	return err
 }
 
 // filesBelow returns the sorted paths of the files in a folder, at any depth.
@@ -214,10 +202,6 @@ func (g *group) relativePath(name string) string {
 	}
 	rest := strings.Split(name, "/")[common:]
 	return strings.Repeat("../", len(parts)-common) + strings.Join(rest, "/")
-}
-
-func (g *group) isIgnored(name string) bool {
-	return g.ignore.Match(strings.Split(g.relativePath(name), "/"), false)
 }
 
 // isSettingsFile reports whether a file contains settings for templates.

@@ -16,7 +16,7 @@ import (
 const (
 	// ConfigFile contains the settings for the templates of a folder. It may be empty.
 	ConfigFile = ".component-config.yaml"
-	// IgnoreFile lists files that are not templates, in the syntax of .gitignore.
+	// IgnoreFile lists files that are neither templates nor manifests, in the syntax of .gitignore.
 	IgnoreFile = ".component-ignore"
 )
 

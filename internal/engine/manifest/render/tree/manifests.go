@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
 )
 
 // ManifestFiles returns the files of the folder that may contain manifests, in the order of their paths.
@@ -24,8 +25,13 @@ func (t Tree) ManifestFiles() ([]string, error) {
 
 // VisibleFiles returns the selected files of the folder that are neither hidden nor ignored, in sorted order.
 func (t Tree) VisibleFiles(selects func(name string, entry fs.DirEntry) bool) ([]string, error) {
+	isIgnored, err := t.ignoredFiles()
+	if err != nil {
+		return nil, err
+	}
+
 	var names []string
-	err := fs.WalkDir(t.FS, t.Root(), func(name string, entry fs.DirEntry, err error) error {
+	err = fs.WalkDir(t.FS, t.Root(), func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
@@ -37,7 +43,7 @@ func (t Tree) VisibleFiles(selects func(name string, entry fs.DirEntry) bool) ([
 			names = append(names, name)
 		case hidden && entry.IsDir():
 			return fs.SkipDir
-		case !hidden && !entry.IsDir() && selects(name, entry) && !t.isIgnored(name):
+		case !hidden && !entry.IsDir() && selects(name, entry) && !isIgnored(name):
 			names = append(names, name)
 		}
 		return nil
@@ -46,8 +52,14 @@ func (t Tree) VisibleFiles(selects func(name string, entry fs.DirEntry) bool) ([
 	return names, err
 }
 
-// isIgnored reports whether a file matches the .component-ignore of a folder of templates.
-func (t Tree) isIgnored(file string) bool { return t.Evaluated != nil && t.Evaluated.Ignored(file) }
+// ignoredFiles returns a test for the files that .component-ignore lists.
+func (t Tree) ignoredFiles() (func(file string) bool, error) {
+	if t.Evaluated != nil {
+		// The patterns are for the names of the templates, which may have lost a suffix since.
+		return t.Evaluated.Ignored, nil
+	}
+	return template.ReadIgnoreFile(t.FS, t.Root())
+}
 
 // Decode parses the manifests of a file. For an evaluated file, their lines are those of the
 // template.

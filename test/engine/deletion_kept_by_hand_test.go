@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"errors"
 	"strings"
 	"testing"
 
@@ -33,7 +32,7 @@ func TestKeepThatWasSetByHandKeepsTheObjectOfAChart(t *testing.T) {
 	s.mustLive("ConfigMap/app")
 }
 
-func TestOutsideChartsOnlyKeepByHandProtects(t *testing.T) {
+func TestKeepAlsoProtectsOutsideCharts(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).story("c", releasedMaps("app", "old", "last")+`
 ---
@@ -45,10 +44,10 @@ func TestOutsideChartsOnlyKeepByHandProtects(t *testing.T) {
 		s.edit("ConfigMap/"+name, keptByHand)
 	}
 	s.write(releasedMaps("app", "last"))
-	s.wantError(errors.New(s.planWarnings()), "helm.sh/resource-policy: keep", "NAMESPACE/written", "will be deleted")
+	s.wantSays(s.planWarnings(), "helm.sh/resource-policy: keep", "NAMESPACE/written", "will stay in the cluster")
 	s.mustApply()
 	s.mustDestroy()
-	for name, stays := range map[string]bool{"old": true, "last": true, "app": false, "written": false, "explicit": false} {
+	for name, stays := range map[string]bool{"old": true, "last": true, "app": false, "written": true, "explicit": false} {
 		if exists := s.live("ConfigMap/"+name) != nil; exists != stays {
 			t.Errorf("%s exists: %t", name, exists)
 		}

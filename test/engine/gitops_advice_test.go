@@ -23,16 +23,6 @@ func TestAdviceLeavesAloneWhatFluxLeavesAlone(t *testing.T) {
 	}
 }
 
-func TestAdviceKeepsWhatArgoCDDoesNotPrune(t *testing.T) {
-	t.Parallel()
-	s := newRig(t).story("c", annotatedMap("a", "argocd.argoproj.io/sync-options: Prune=false", "v")+settings)
-	s.mustApply()
-	s.write(settings)
-	s.annotateAsAdvised("ConfigMap/a", s.planWarnings())
-	s.mustApply()
-	s.mustLive("ConfigMap/a")
-}
-
 func TestAdviceForTheDeleteHooksOfArgoCD(t *testing.T) {
 	t.Parallel()
 	for event, settingsExist := range map[string]bool{"PreDelete": true, "PostDelete": false} {

@@ -41,35 +41,6 @@ func TestOverwritingWhatFluxWritesOnceGetsAWarning(t *testing.T) {
 	r.wantFields(map[string]any{"ConfigMap/seed data.token": "rotated"})
 }
 
-func TestDeletingWhatFluxOrArgoCDKeepsGetsAWarning(t *testing.T) {
-	t.Parallel()
-	const (
-		flux = "{apiVersion: v1, kind: ConfigMap, metadata: {name: flux, labels: {kustomize.toolkit.fluxcd.io/prune: disabled}}}"
-		argo = "{apiVersion: v1, kind: ConfigMap, metadata: {name: argo, annotations: {argocd.argoproj.io/sync-options: 'A=b,Delete=false'}}}"
-	)
-	r := newRig(t)
-	s := r.story("c", flux+"\n---\n"+argo)
-	s.wantNoWarning()
-	s.mustApply()
-	s.write(argo)
-	s.wantSays(s.planWarnings(), gitOpsTitle, "prune: disabled   on ConfigMap/NAMESPACE/flux", "delete-policy: orphan")
-	r.annotateAsAdvised("ConfigMap/flux", s.planWarnings())
-	s.wantNoGitOpsWarning()
-	s.mustApply()
-
-	destroyWarns := func() bool {
-		s.refresh()
-		_, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
-		return strings.Contains(text(warnings), r.place("Delete=false   on ConfigMap/NAMESPACE/argo"))
-	}
-	r.compare(true, destroyWarns())
-	r.annotateAsAdvised("ConfigMap/argo", s.deletionWarnings())
-	r.compare(false, destroyWarns())
-	s.mustDestroy()
-	r.mustLive("ConfigMap/flux")
-	r.mustLive("ConfigMap/argo")
-}
-
 func TestAHookOfArgoCDGetsAWarningWithoutACluster(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {argocd.argoproj.io/hook: PostDelete}}}")
@@ -91,24 +62,6 @@ func TestHelmHooksWarnOnlyOutsideAChart(t *testing.T) {
 		} else {
 			s.wantNoGitOpsWarning()
 		}
-	}
-}
-
-func TestDeletingWhatHelmKeepsOrFluxIgnoresGetsAWarning(t *testing.T) {
-	t.Parallel()
-	for tool, annotation := range map[string]string{"Helm": "helm.sh/resource-policy: keep", "Flux": "kustomize.toolkit.fluxcd.io/ssa: Ignore"} {
-		t.Run(tool, func(t *testing.T) {
-			t.Parallel()
-			s := newRig(t).story("c", annotatedMap("a", annotation, "v"))
-			s.mustApply()
-			s.compare(true, strings.Contains(s.deletionWarnings(), annotation))
-			s.write(configMap("other"))
-			s.wantSays(s.planWarnings(), gitOpsTitle, annotation+"   on ConfigMap/NAMESPACE/a")
-			s.annotateAsAdvised("ConfigMap/a", s.planWarnings())
-			s.wantNoGitOpsWarning()
-			s.mustApply()
-			s.mustLive("ConfigMap/a")
-		})
 	}
 }
 

@@ -12,6 +12,7 @@
 //   - Which arguments of the resource change the objects, or run upgrade hooks? arguments.go.
 //   - Where do files and values come from? source.go, inputs.go, assignment.go, patches.go.
 //   - What are the names and defaults of policies? policies.go, annotations.go.
+//   - Which annotations of other tools keep an object? delete_policy.go.
 //   - How does an object name its owner? owner_labels.go has the ownership labels, and owner.go the owner ID.
 //     owner_labels_former.go reads those of format 1.
 //   - In which order are objects applied? waves.go numbers the waves, and hooks.go sorts the hooks.

@@ -40,3 +40,9 @@ var known = []struct {
 	{"node-fetch", Client}, // desktop clients, such as Lens
 	{BeforeFirstApply, Client},
 }
+
+// IsAnnotator reports whether people annotate live objects with a field manager. What Helm or kubectl apply has
+// written comes from a manifest, and leaves with it.
+func IsAnnotator(name string) bool {
+	return name == "kubectl-annotate" || name == "kubectl-edit" || name == "kubectl-patch"
+}

@@ -71,9 +71,18 @@ func ReadOwnerships(s *session.Access, rec *record.Record, live LiveObjects) {
 	}
 }
 
-// ReadOwnership adds to an item what its live object says: whether it was adopted, whether a controller
-// owns it, and whether an annotation keeps it in the cluster. ofChart says that a chart has rendered it.
+// ReadOwnership adds to an item what its live object says: all of [ReadProtection], and whether Helm, Argo CD or Flux
+// would keep it, whoever has asked for that.
 func ReadOwnership(s *session.Access, item *record.Item, live *unstructured.Unstructured, ofChart bool) {
+	ReadProtection(s, item, live, ofChart)
+	if component.DeletePolicyOf(live.GetAnnotations(), s.Options.AnnotationPrefix) != component.DeleteDelete {
+		item.FollowKeepMark(live)
+	}
+}
+
+// ReadProtection adds to an item what keeps its live object even if the manifest asks for a deletion. That is an
+// adoption, a controller, or an annotation. ofChart says that a chart has rendered the object.
+func ReadProtection(s *session.Access, item *record.Item, live *unstructured.Unstructured, ofChart bool) {
 	item.Adopted = item.Adopted || s.OwnerLabels().IsAdopted(live)
 	item.Controlled = metav1.GetControllerOf(live) != nil
 
@@ -87,10 +96,12 @@ func ReadOwnership(s *session.Access, item *record.Item, live *unstructured.Unst
 	}
 
 	// Helm does not prune an object with a live "helm.sh/resource-policy: keep", whatever the manifest says. The same
-	// holds here for the objects of a chart or a release, and for an annotation that somebody has set with kubectl.
+	// holds here for the objects of a chart or a release, and for any such annotation that somebody has set with kubectl.
+	// A patched object is never deleted, and its annotations say nothing about the patch.
 	annotations := live.GetAnnotations()
-	followsHelm := ofChart || release.NameInAnnotations(annotations) != "" || !ManualDeletePolicies(s, live, nil).Empty()
-	if followsHelm && component.DeletePolicyOf(annotations, s.Options.AnnotationPrefix) == component.DeleteOrphan {
+	followsHelm := (ofChart || release.NameInAnnotations(annotations) != "") && component.HasHelmKeep(annotations)
+	isProtected := !item.IsPatch && (followsHelm || !ManualDeletePolicies(s, live, nil).Empty())
+	if isProtected && component.DeletePolicyOf(annotations, s.Options.AnnotationPrefix) == component.DeleteOrphan {
 		item.DeletePolicy = component.DeleteOrphan
 		item.DeleteExplicit = true
 	}

@@ -81,6 +81,39 @@ func TestTheStrictestDeletePolicyWins(t *testing.T) {
 	}
 }
 
+func TestWhichLiveKeepMarksCount(t *testing.T) {
+	const (
+		ofFlux = "annotations: {kustomize.toolkit.fluxcd.io/prune: disabled}"
+		ofHelm = "annotations: {helm.sh/resource-policy: keep}"
+		byHand = ", managedFields: [{manager: kubectl-annotate, operation: Update, fieldsType: FieldsV1, " +
+			"fieldsV1: {'f:metadata': {'f:annotations': {'f:kustomize.toolkit.fluxcd.io/prune': {}}}}}]"
+	)
+	for name, c := range map[string]struct {
+		traits   record.Traits
+		metadata string
+		stays    bool
+	}{
+		"an annotation":                   {record.Traits{}, ofFlux, true},
+		"a label":                         {record.Traits{}, "labels: {kustomize.toolkit.fluxcd.io/prune: disabled}", true},
+		"no mark":                         {record.Traits{}, "labels: {app: shop}", false},
+		"the manifest says delete":        {record.Traits{DeleteExplicit: true}, ofFlux, false},
+		"the live object says delete":     {record.Traits{}, "annotations: {helm.sh/resource-policy: keep, p/delete-policy: delete}", false},
+		"another annotation is invalid":   {record.Traits{}, "annotations: {helm.sh/resource-policy: keep, p/apply-order: x}", true},
+		"a hook has the mark of Flux":     {record.Traits{Hook: true}, ofFlux, false},
+		"a hook has the mark of Helm":     {record.Traits{Hook: true}, ofHelm, true},
+		"somebody has annotated a hook":   {record.Traits{Hook: true}, ofFlux + byHand, true},
+		"Helm keeps a patched object":     {record.Traits{IsPatch: true}, ofHelm, false},
+		"somebody keeps a patched object": {record.Traits{IsPatch: true}, ofFlux + byHand, false},
+	} {
+		item := record.Item{Traits: c.traits}
+		item.DeletePolicy = component.DeleteDelete
+		ReadOwnership(session.New(session.Options{AnnotationPrefix: "p"}), &item, parse(t, "metadata: {"+c.metadata+"}"), true)
+		if stays := item.DeletePolicy == component.DeleteOrphan; stays != c.stays {
+			t.Errorf("%s: got the policy %s", name, item.DeletePolicy)
+		}
+	}
+}
+
 func TestALiveAnnotationOnlyPreventsDeletions(t *testing.T) {
 	policies := map[string]component.DeletePolicy{
 		"delete": component.DeleteDelete, "orphan": component.DeleteOrphan,

@@ -114,7 +114,7 @@ func (t Traits) AsksForDeletion() bool {
 // ItemOf returns the inventory entry for a rendered object. It copies the policies, because a refresh or a
 // destroy has no manifests. What only an apply can know, such as UID and Phase, stays empty.
 func ItemOf(want *component.Want) Item {
-	return Item{
+	item := Item{
 		Key: want.Key,
 		ID:  want.ID,
 		Traits: Traits{
@@ -139,6 +139,11 @@ func ItemOf(want *component.Want) Item {
 		// the user ignores them, too, because a workload that somebody has scaled to zero is then no surprise.
 		IgnoresReplicas: want.Autoscaled && want.IgnoresReplicas(),
 	}
+
+	if want.Policies.Reconcile != component.ReconcileAbsent {
+		item.FollowKeepMark(want.Object)
+	}
+	return item
 }
 
 // Expires reports whether an object is a Job that Kubernetes deletes some time after it has finished.

@@ -82,7 +82,7 @@ func (f *findings) getsAnotherType(change *decide.Change) bool {
 func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notice.Notice) {
 	for _, change := range f.changeSet.Changes {
 		isReplacedService := traffic.IsService(change.ID) && change.Action() == decide.Create
-		outlivesComponent := change.Policies.Delete.Orphans(true)
+		outlivesComponent := record.ItemOf(change.Want).DeletePolicy.Orphans(true)
 		if !isReplacedService || outlivesComponent {
 			continue
 		}

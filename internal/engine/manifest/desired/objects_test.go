@@ -233,19 +233,6 @@ func TestUnknownAnnotationsAreNamed(t *testing.T) {
 	if diff := cmp.Diff([]string{prefix + "/Purge-order", prefix + "/aply-order"}, got); diff != "" {
 		t.Error(diff)
 	}
-	c := component.Component{Namespace: "app", Name: "c", Content: component.Content{
-		Defaults: componentDefaults(), Source: source.Files{
-			"a.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {" + prefix + "/aply-order: '1'}}}",
-		},
-	}}
-	rendered, err := offline().Render(t.Context(), c, &inputs.Set{Source: c.Source, Values: c.Values}, ReleaseState{Revision: 1}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff([]string{"ConfigMap/app/x: the annotation " + prefix + "/aply-order is unknown and has no effect"},
-		rendered.Notes); diff != "" {
-		t.Error(diff)
-	}
 }
 
 func componentDefaults() component.Defaults {

@@ -93,10 +93,6 @@ var differences = []difference{
 		outcomes: outcomeOf("c", outcome{Refused: []string{"generateName"}}),
 	},
 	{
-		step: stepID{"namespace-own", 2}, why: "a namespace may not leave while content of the component stays; refused at plan",
-		outcomes: outcomeOf("c", outcome{Refused: []string{"Namespace/NAMESPACE-own", "ConfigMap/x"}}),
-	},
-	{
 		step: stepID{"order-violation", 1}, why: "an instance before its type is refused at plan",
 		outcomes: outcomeOf("c", outcome{Refused: []string{"Widget.GROUP/NAMESPACE/w", "apply-order", "widgets.GROUP"}}),
 	},
@@ -149,6 +145,21 @@ var differences = []difference{
 		objects: map[string]objectState{
 			"CustomResourceDefinition/widgets.GROUP": {Owner: "c", UID: "same", Touched: new(false)},
 			"Deployment/op":                          {Owner: "c", UID: "same", Touched: new(false)},
+		},
+	},
+	{
+		step: stepID{"namespace-own", 2},
+		why:  "an update deletes no data unasked, so the namespace stays in the cluster; component-operator refuses because of its content",
+		outcomes: outcomeOf("c", outcome{
+			Status: "Ready", Warnings: []string{"will stay in the cluster", "Namespace/NAMESPACE-own"},
+			Inventory: map[string]string{"ConfigMap/x": "Ready"},
+		}),
+		objects: map[string]objectState{"Namespace/NAMESPACE-own": {Owner: "none"}},
+	},
+	{
+		step: stepID{"namespace-own", 3}, why: "the namespace has left the component, so only its content is deleted",
+		objects: map[string]objectState{
+			"Namespace/NAMESPACE-own": {Owner: "none", UID: "same"}, "ConfigMap/NAMESPACE-own/x": {Gone: true},
 		},
 	},
 	{
@@ -207,10 +218,6 @@ var differences = []difference{
 		objects: map[string]objectState{
 			"Namespace/NAMESPACE-other": {Owner: "none", UID: "same"}, "ConfigMap/NAMESPACE-other/x": {Gone: true},
 		},
-	},
-	{
-		step: stepID{"namespace-own", 3}, why: "a namespace of the component goes with its content",
-		objects: map[string]objectState{"Namespace/NAMESPACE-own": {Gone: true}},
 	},
 	{
 		step: stepID{"crd-safeguard", 3}, why: "nothing blocks the type any more",

@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	withItsOwner = "will be deleted with its owner"
-	lostByOwner  = "Data would be deleted with its owner"
+	withItsOwner  = "will be deleted with its owner"
+	losesItsOwner = "will lose its owner"
+	lostByOwner   = "Data would be deleted with its owner"
 )
 
 // secretNamed returns a Secret. Further metadata may follow its name.
@@ -36,10 +37,8 @@ func TestAPlanSaysThatAnAdoptedObjectIsDeletedWithItsOwner(t *testing.T) {
 	}
 
 	for name, owner := range map[string]string{
-		"a prune":      "",
 		"a recreation": annotated("update-policy: recreate"),
 		"a purge":      annotated("purge-order: '0'"),
-		"absent":       annotated("reconcile-policy: absent"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -50,35 +49,51 @@ func TestAPlanSaysThatAnAdoptedObjectIsDeletedWithItsOwner(t *testing.T) {
 		})
 	}
 
-	t.Run("the apply repeats it, and Kubernetes deletes the object", func(t *testing.T) {
-		t.Parallel()
-		s := ownerStory(t, configMap("sealed"))
-		s.create(configMap("between" + s.ownedBy("ConfigMap/sealed")))
-		s.create(secretNamed("login" + s.ownedBy("ConfigMap/between")))
-		s.write(settings + secretNamed("login"))
-		s.wantSays(text(s.mustPlan().Checked.AdoptionWarnings), warning)
-		_, err := s.apply()
-		s.must(err)
-		s.eventually("the Secret is deleted", func() bool { return s.live("Secret/login") == nil })
-	})
-
-	t.Run("after an earlier adoption, and the advice keeps it", func(t *testing.T) {
+	t.Run("the apply repeats it, and the advice keeps the object", func(t *testing.T) {
 		t.Parallel()
 		s := ownerStory(t, configMap("sealed"))
 		uid := s.create(secretNamed("login" + s.ownedBy("ConfigMap/sealed")))[0].GetUID()
-		s.write(settings + secretNamed("login") + configMap("sealed"))
-		s.wantOmits(s.planWarnings(), withItsOwner)
-		s.mustApply()
-		s.compare(1, len(s.mustLive("Secret/login").GetOwnerReferences()))
-
-		s.write(settings + secretNamed("login"))
-		said := s.planWarnings()
+		s.write(settings + secretNamed("login") + annotated("update-policy: recreate"))
+		said := text(s.mustPlan().Checked.AdoptionWarnings)
 		s.wantSays(said, warning)
+
 		s.runAdvised(said)
-		s.wantNoWarning()
+		s.wantOmits(s.planWarnings(), withItsOwner)
 		s.mustApply()
 		s.compare(uid, s.mustLive("Secret/login").GetUID())
 	})
+}
+
+func TestAnObjectThatStaysOutlivesItsPrunedOwner(t *testing.T) {
+	t.Parallel()
+	reader := readingLogin(workload("Deployment", "web", ""))
+	for name, test := range map[string]struct{ owner, after string }{
+		"it is in the manifests":      {"ConfigMap/sealed", secretNamed("login")},
+		"an object is between them":   {"ConfigMap/between", secretNamed("login")},
+		"the owner must be absent":    {"ConfigMap/sealed", secretNamed("login") + withReconcilePolicy("absent", configMap("sealed"))},
+		"it only stays for some pods": {"ConfigMap/sealed", reader},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := ownerStory(t, configMap("sealed"))
+			s.create(configMap("between" + s.ownedBy("ConfigMap/sealed")))
+			uid := s.create(secretNamed("login" + s.ownedBy(test.owner)))[0].GetUID()
+			s.write(settings + secretNamed("login") + configMap("sealed"))
+			s.wantOmits(s.planWarnings(), withItsOwner, losesItsOwner)
+			s.mustApply()
+			s.compare(1, len(s.mustLive("Secret/login").GetOwnerReferences()))
+
+			s.write(settings + test.after)
+			s.unannounced = []string{s.place("Secret/NAMESPACE/login")} // Only the warning names that write.
+			said := s.planWarnings()
+			s.wantSays(said, losesItsOwner+"\n Secret/NAMESPACE/login   owned by ConfigMap/NAMESPACE/sealed\n")
+			s.wantOmits(said, withItsOwner)
+			s.mustApply()
+			s.eventually("Kubernetes has deleted the other dependent", func() bool { return s.live("ConfigMap/between") == nil })
+			s.compare(uid, s.mustLive("Secret/login").GetUID())
+			s.compare(0, len(s.mustLive("Secret/login").GetOwnerReferences()))
+		})
+	}
 }
 
 func TestAnAdoptionSaysNothingAboutAnOwnerThatStays(t *testing.T) {
@@ -149,7 +164,7 @@ func TestAnAdoptedPVCIsNotLostWithAnOwnerOfAnyKind(t *testing.T) {
 
 	t.Run("unless the plan names its loss", func(t *testing.T) {
 		t.Parallel()
-		s := databaseStory(t, "")
+		s := databaseStory(t, "delete-policy: delete")
 		s.component.Defaults.Adoption = component.AdoptAlways
 		s.write(configMap("x") + "\n---\n" + claimNamed("orders-1"))
 		s.wantSays(s.planWarnings(), ordersNamed, withItsOwner+"\n "+ordersClaim)

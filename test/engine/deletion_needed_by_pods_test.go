@@ -16,7 +16,7 @@ const nightlyReport = `
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: VERSION}}
 ---
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: VERSION},
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: VERSION, annotations: {` + asksForDeletion + `}},
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 ---
 {apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "0 3 1 1 *", suspend: true, jobTemplate: {spec: {template: ` +
@@ -80,4 +80,27 @@ func TestPruningAsksThePods(t *testing.T) {
 			t.Errorf("%s/a still exists", kind)
 		}
 	}
+}
+
+func TestAPruneWaitsForAJobWithoutAPod(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", "")
+	version := func(name string) { s.write(strings.ReplaceAll(nightlyReport, "VERSION", name)) }
+	version("a")
+	s.mustApply()
+	// A queue has suspended the Job.
+	s.create(fmt.Sprintf("{apiVersion: batch/v1, kind: Job, metadata: {name: tonight%s}, spec: {suspend: true, template: %s}}",
+		s.ownedBy("CronJob.batch/report"), strings.ReplaceAll(nightlyPod, "VERSION", "a")))
+
+	version("b")
+	s.wantSays(text(s.mustApply().Warnings), "ConfigMap/NAMESPACE/a   needed by Job tonight")
+
+	// A Job that has ended keeps nothing.
+	s.edit("Job.batch/tonight", `{"spec": {"suspend": false, "activeDeadlineSeconds": 1}}`)
+	s.eventually("the Job has failed", func() bool {
+		return strings.Contains(canonical(s.field("Job.batch/tonight", "status.conditions")), `"type":"Failed"`)
+	})
+	version("c")
+	s.mustApply()
+	s.compare(true, s.live("ConfigMap/a") == nil)
 }

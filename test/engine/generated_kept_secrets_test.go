@@ -67,7 +67,7 @@ func TestAKeptSecretGoesWithAPrunedNamespace(t *testing.T) {
 	t.Parallel()
 	app := func(name string) string {
 		objects := volumeClaim + readingSecret(name, mounting(name, "data")) + vendorToken(name)
-		return ownNamespace + strings.ReplaceAll(objects, "metadata: {name:", "metadata: {namespace: NAMESPACE-own, name:") + "\n---\n" + lazyLogin
+		return deletedNamespace("NAMESPACE-own") + strings.ReplaceAll(objects, "metadata: {name:", "metadata: {namespace: NAMESPACE-own, name:") + "\n---\n" + lazyLogin
 	}
 	s := newRig(t).chartStory("c", app("web"))
 	s.mustApply()
@@ -97,7 +97,7 @@ func TestAPruneDeletesSecretsThatOpenNoVolume(t *testing.T) {
 	s.mustLive("Secret/login")
 }
 
-func TestAPlanWarnsIfARunningDatabaseLosesItsPassword(t *testing.T) {
+func TestARunningDatabaseKeepsItsPassword(t *testing.T) {
 	t.Parallel()
 	const generated = `{apiVersion: v1, kind: Secret, metadata: {name: NAME}, data: {password: "{{ randAlphaNum 16 | b64enc }}"}}`
 	named := func(name string) string { return strings.Replace(generated, "NAME", name, 1) }
@@ -114,11 +114,11 @@ func TestAPlanWarnsIfARunningDatabaseLosesItsPassword(t *testing.T) {
 	for name, test := range map[string]struct {
 		before, after    string
 		wait             component.WaitPolicy
-		isOrphan, isLost bool
+		isOrphan, isKept bool
 	}{
-		"existingSecret names another Secret": {before: named("login") + database("login"), after: database("vault"), isLost: true},
+		"existingSecret names another Secret": {before: named("login") + database("login"), after: database("vault"), isKept: true},
 		"the apply does not wait": {
-			before: named("login") + database("login"), after: database("vault"), wait: component.WaitApplied, isLost: true,
+			before: named("login") + database("login"), after: database("vault"), wait: component.WaitApplied, isKept: true,
 		},
 		"the user has marked the Secret to keep": {
 			before: named("login") + database("login"), after: database("vault"), wait: component.WaitApplied, isOrphan: true,
@@ -142,18 +142,16 @@ func TestAPlanWarnsIfARunningDatabaseLosesItsPassword(t *testing.T) {
 			s.template(test.after)
 			s.component.Wait = test.wait
 			warnings := s.mustPlan().Checked.Warnings
-			warning := titled(warnings, "will lose the generated password")
-			if !test.isLost {
-				s.compare("", warning)
-				return
-			}
-			s.wantSays(warning, "Secret/NAMESPACE/login", "used by StatefulSet.apps/NAMESPACE/db", "Before you apply, copy that password")
+			s.compare(test.isKept, strings.Contains(text(warnings), "it may have the password for the volumes of StatefulSet.apps/"))
 			s.wantOmits(text(warnings), password)
 
-			// The plan only warns.
 			_, err := s.apply()
 			s.must(err)
-			s.compare(test.wait == component.WaitApplied, s.live("Secret/login") != nil)
+			s.wantNothingToDo()
+			s.compare(test.isKept || test.isOrphan, s.live("Secret/login") != nil)
+			if test.isKept {
+				s.wantReleased("Secret/login")
+			}
 		})
 	}
 }

@@ -60,9 +60,10 @@ func TestAPruneKeepsThePasswordOfAVolumeForTheRevert(t *testing.T) {
 			s.mustApply()
 			s.compare(rotated, s.serverPassword())
 
-			// The Secret is the component's own again.
+			// The Secret is the component's own again, and a destroy leaves it with the volume.
+			s.compare(false, s.engine.Access().OwnerLabels().IsDisowned(s.mustLive("Secret/login")))
 			s.mustDestroy()
-			s.compare(true, s.live("Secret/login") == nil)
+			s.wantReleased("Secret/login")
 		})
 	}
 }

@@ -7,7 +7,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/util/retry"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -18,7 +17,12 @@ import (
 func (r *runner) removeOwnerReferences(ctx context.Context) error {
 	for _, planned := range r.plan.Checked.OutliveOwners {
 		err := r.budget.RetryOutage(ctx, func() error {
-			return retry.RetryOnConflict(retry.DefaultRetry, func() error { return r.removeOwnersOf(ctx, planned) })
+			for attempt := 1; ; attempt++ {
+				err := r.removeOwnersOf(ctx, planned)
+				if err == nil || cluster.ReasonOf(err) != cluster.Conflict || attempt == cluster.ConflictAttempts {
+					return err
+				}
+			}
 		})
 		if err != nil && !cluster.IsGone(err) {
 			return r.access.ConnectionError(fmt.Errorf("removing the owner references of %s: %w", object.IDOf(planned), err))

@@ -13,7 +13,7 @@ steps:
         ---
         apiVersion: v1
         kind: Namespace
-        metadata: {name: NAMESPACE-own}
+        metadata: {name: NAMESPACE-own, annotations: {terraform-provider-component/delete-policy: delete}}
   expect:
     components: {c: {inventory: {Namespace/NAMESPACE-own: Ready, ConfigMap/NAMESPACE-own/x: Ready}}}
     order: [Namespace/NAMESPACE-own appears, ConfigMap/NAMESPACE-own/x appears]

@@ -9,13 +9,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-func TestAnAdoptedSecretIsMarkedOnlyIfItStaysForVolumes(t *testing.T) {
-	for _, keepsData := range []bool{true, false} {
-		removal := &record.Removal{Orphan: true, Spared: keepsData}
-		removal.Item.ID = object.ID{Kind: "Secret", Namespace: "shop", Name: "login"}
-		removal.Item.Adopted = true
-		if got := offlineRemover().partingOf(removal, &unstructured.Unstructured{}).ForSuccessor; got != keepsData {
-			t.Errorf("it stays for volumes: %t, and is marked: %t", keepsData, got)
+func TestWhichAdoptedObjectsAreMarkedIfTheyAreSpared(t *testing.T) {
+	for kind, want := range map[string]bool{"Secret": true, "ConfigMap": true, "PersistentVolumeClaim": false} {
+		for _, spared := range []bool{true, false} {
+			removal := &record.Removal{Orphan: true, Spared: spared}
+			removal.Item.ID = object.ID{Kind: kind, Namespace: "shop", Name: "login"}
+			removal.Item.Adopted = true
+			if got := offlineRemover().partingOf(removal, &unstructured.Unstructured{}).ForSuccessor; got != (want && spared) {
+				t.Errorf("the %s is spared: %t, and is marked: %t", kind, spared, got)
+			}
 		}
 	}
 }

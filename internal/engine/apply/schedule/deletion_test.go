@@ -42,6 +42,8 @@ func TestHookObjectsOutlastTheRegularOnes(t *testing.T) {
 	claim := regular("", "PersistentVolumeClaim", "data")
 	keptClaim := regular("", "PersistentVolumeClaim", "data")
 	keptClaim.KeepData()
+	password := hook("", "Secret", "password")
+	password.KeepData()
 	database := hook("apps", "Deployment", "database")
 	database.Item.Planned = `{"spec":{"template":{"spec":{"containers":[{"volumeMounts":[{"name":"v","mountPath":"/v"}]}],` +
 		`"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"data"}}]}}}}`
@@ -52,6 +54,7 @@ func TestHookObjectsOutlastTheRegularOnes(t *testing.T) {
 		want     string
 	}{
 		"the objects of hooks stay":            {removals{settings, account, database, hook("", "Secret", "s", account)}, "settings"},
+		"a password that stays leaves at once": {removals{password, account}, "password"},
 		"those of pre-delete hooks, too":       {removals{settings, preDelete}, "settings"},
 		"a regular object with a hook's name":  {removals{regular("", "Secret", "before"), regular("", "Secret", "after")}, "before after"},
 		"an orphan that is a post-delete hook": {removals{settings, orphan}, "settings"},

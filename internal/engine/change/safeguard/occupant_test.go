@@ -25,6 +25,12 @@ func TestWhichKeptSecretsGoWithTheirNamespace(t *testing.T) {
 	withoutTime := func(meta *metav1.ObjectMeta) { meta.ManagedFields[0] = metav1.ManagedFieldsEntry{Manager: "kubectl"} }
 	untouched := func(*metav1.ObjectMeta) {}
 
+	leftByAnother := func(meta *metav1.ObjectMeta) {
+		for key := range meta.Annotations {
+			meta.Annotations[key] += "-another"
+		}
+	}
+
 	for name, test := range map[string]struct {
 		kind   string
 		change func(*metav1.ObjectMeta)
@@ -45,7 +51,13 @@ func TestWhichKeptSecretsGoWithTheirNamespace(t *testing.T) {
 		"the user has orphaned it":            {"Secret", func(meta *metav1.ObjectMeta) { meta.Annotations = nil }, blocks},
 		"a replacement has orphaned it":       {"Secret", func(meta *metav1.ObjectMeta) { meta.Annotations["example.com/adopted"] = "true" }, blocks},
 		"it is a PVC":                         {"PersistentVolumeClaim", untouched, blocks},
-		"it is of another kind":               {"ConfigMap", untouched, blocks},
+		"it is of another kind":               {"Service", untouched, blocks},
+		"another component has left it":       {"Secret", leftByAnother, namedLoss},
+
+		"pods have required a ConfigMap":      {"ConfigMap", untouched, namedLoss},
+		"or a ServiceAccount":                 {"ServiceAccount", untouched, namedLoss},
+		"kubectl has written the ConfigMap":   {"ConfigMap", by("kubectl-edit", keptAt+1), blocks},
+		"another component has left that one": {"ConfigMap", leftByAnother, blocks},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := session.New(session.Options{AnnotationPrefix: "example.com", FieldManager: "ours"})

@@ -11,10 +11,11 @@ import (
 
 func TestUnapproved(t *testing.T) {
 	namespace, secret := object.ID{Kind: "Namespace", Name: "shop"}, object.ID{Kind: "Secret", Namespace: "shop", Name: "tls"}
-	for name, c := range map[string]struct{ approved, restored, prune, stays, unnamedRoot, blocks bool }{
+	for name, c := range map[string]struct{ approved, restored, spared, prune, stays, unnamedRoot, blocks bool }{
 		"an object that the plan has not named blocks": {blocks: true},
 		"the plan has named the object":                {approved: true},
 		"a controller has restored a deleted object":   {restored: true},
+		"another component has just left a password":   {spared: true},
 		"a prune gets no names from Terraform":         {prune: true},
 		"the Namespace stays":                          {stays: true},
 		"the plan has not named the Namespace":         {unnamedRoot: true},
@@ -28,7 +29,7 @@ func TestUnapproved(t *testing.T) {
 				g.deleted = map[object.ID]*record.Item{secret: {}}
 			}
 			found := g.unapproved(ctx, scanResult{cascadeRoot: cascadeRoot{id: namespace, stays: c.stays}, byOutcome: map[outcome][]*occupant{
-				namedLoss: {{id: secret, approved: c.approved}},
+				namedLoss: {{id: secret, approved: c.approved, sparedForOthers: c.spared}},
 				derived:   {{id: object.ID{Kind: "Pod", Namespace: "shop", Name: "web"}}},
 			}})
 			if blocks := len(found) > 0; blocks != c.blocks {

@@ -40,8 +40,26 @@ func TestWhichPodsNeedAnObject(t *testing.T) {
 			t.Errorf("%s, if its owners cannot be listed: got %v", name, unsure)
 		}
 		needed := family.neededBy(pods, ancestors, map[object.ID]bool{account: true}, false)
-		if got := len(needed) > 0; got != c.want || got && needed[account] != "p" {
+		if got := len(needed) > 0; got != c.want || got && needed[account] != "pod p" {
 			t.Errorf("%s: got %v", name, needed)
+		}
+	}
+}
+
+func TestWhichJobsHaveEnded(t *testing.T) {
+	for conditions, want := range map[string]bool{
+		"":                                     false,
+		"{type: Suspended, status: 'True'}":    false,
+		"{type: Failed, status: 'False'}":      false,
+		"{type: Failed, status: 'True'}":       true,
+		"{type: Complete, status: 'True'}, {}": true,
+	} {
+		var job unstructured.Unstructured
+		if err := yaml.Unmarshal([]byte("{status: {conditions: ["+conditions+"]}}"), &job.Object); err != nil {
+			t.Fatal(err)
+		}
+		if got := jobHasEnded(job); got != want {
+			t.Errorf("with the conditions [%s], the Job has ended: %t", conditions, got)
 		}
 	}
 }

@@ -71,7 +71,6 @@
 //   - What does a new CRD do to stored objects, and is it held back? crds.go, downgrade.go, and package
 //     stored.
 //   - Is data lost? losses.go, keep_data.go, deleted_owners.go, and for PVCs reused_pvcs.go and unmounted_pvcs.go.
-//   - Is something deleted by mistake? deleted_passwords.go,.
 //   - Will pods start? pods.go, pod_*.go.
 //   - Does a Service lose its pods or its load balancer? services.go, service_backends.go, load_balancers.go.
 //   - Can the dependencies be met? depends_on.go, dependencies.go.

@@ -20,6 +20,9 @@ const (
 	passwordKey = "Secret/n/login"
 	setKey      = "StatefulSet.apps/n/db"
 	claimKey    = "PersistentVolumeClaim/n/files"
+	databaseKey = "Database.example.com/n/orders"
+
+	generatedText = "x7Kq2mW9zR4pL8vN"
 
 	readsLogin   = `"containers":[{"envFrom":[{"secretRef":{"name":"login"}}]}]`
 	mountsClaim  = `{"spec":{` + readsLogin + `,"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"files"}}]}}`
@@ -36,7 +39,7 @@ type pruning struct{ Preview }
 func newPruning(objects map[string]string) *pruning {
 	all := map[string]string{passwordKey: "{}", "Secret/n/unused": "{}"}
 	maps.Copy(all, objects)
-	rec := &record.Record{Generated: component.Generated{"a": {Function: "randAlphaNum"}}}
+	rec := &record.Record{Generated: component.Generated{"a": {Function: "randAlphaNum", Value: []byte(`"` + generatedText + `"`)}}}
 	for key, text := range all {
 		id, _ := object.ParseID(key)
 		rec.Inventory = append(rec.Inventory, record.Item{Key: key, ID: id, Planned: text})
@@ -63,11 +66,41 @@ func (p *pruning) render(key, text string) {
 	p.Planned.Objects[key] = text
 }
 
+// annotate gives an object the annotation delete-policy, as last applied.
+func (p *pruning) annotate(key string, policy component.DeletePolicy) {
+	p.item(key).DeletePolicy = policy
+	p.item(key).DeleteExplicit = true
+}
+
+// deleting returns a change that gives objects the annotation delete-policy: delete.
+func deleting(keys ...string) func(*pruning) {
+	return func(p *pruning) {
+		for _, key := range keys {
+			p.annotate(key, component.DeleteDelete)
+		}
+	}
+}
+
+// see stores what the last refresh has found out about an object.
+func (p *pruning) see(key string, live loss.DataOwner) {
+	live.ID, _ = object.ParseID(key)
+	private := &p.Baseline.Prior.Private
+	if private.DataOwners == nil {
+		private.DataOwners = map[string]loss.Snapshot{}
+	}
+	private.DataOwners[key] = loss.Snapshot{DataOwner: live}
+}
+
+// passwords returns the sorted keys of the Secrets that stay for volumes.
+func (p *pruning) passwords() []string {
+	reasons := p.StillUsed()
+	maps.DeleteFunc(reasons, func(_, why string) bool { return !strings.Contains(why, "password") })
+	return slices.Sorted(maps.Keys(reasons))
+}
+
 // deleteWithSet gives the StatefulSet whenDeleted: Delete, and PVCs.
 func (p *pruning) deleteWithSet(pvcs ...loss.PVC) {
-	id, _ := object.ParseID(setKey)
-	set := loss.DataOwner{ID: id, Rules: loss.Rules{loss.WhenDeleted: loss.Delete}, PVCs: pvcs}
-	p.Baseline.Prior.Private.DataOwners = map[string]loss.Snapshot{setKey: {DataOwner: set}}
+	p.see(setKey, loss.DataOwner{Rules: loss.Rules{loss.WhenDeleted: loss.Delete}, PVCs: pvcs})
 }
 
 func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
@@ -75,6 +108,16 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 	set := objects{setKey: setWithClaim}
 	deployment := objects{"Deployment.apps/n/db": deploymentWithClaim, claimKey: "{}"}
 	first := loss.PVC{Name: "data-db-0"}
+	takesAlong := func(pvcs ...loss.PVC) func(*pruning) {
+		return func(p *pruning) {
+			p.deleteWithSet(pvcs...)
+			p.annotate(setKey, component.DeleteDelete)
+		}
+	}
+	switchesSecret := func(p *pruning) { p.render(setKey, strings.Replace(setWithClaim, "login", "vault", 1)) }
+	database := objects{databaseKey: `{"spec":{"auth":{"from":"login"}}}`}
+	ownsPVC := func(p *pruning) { p.see(databaseKey, loss.DataOwner{PVCs: []loss.PVC{first}}) }
+	remembers := func(p *pruning) { p.item(passwordKey).FormerPVCs = []object.ID{idOfKey(claimKey)} }
 	ofType := func(name string) objects {
 		return objects{setKey: setWithClaim, passwordKey: `{"type":"` + name + `"}`}
 	}
@@ -84,30 +127,43 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 		change  func(*pruning)
 		stays   bool
 	}{
-		"the PVCs of a StatefulSet stay": {set, nil, true},
-		"the StatefulSet is orphaned":    {set, func(p *pruning) { p.item(setKey).DeletePolicy = component.DeleteOrphan }, true},
-		"somebody has deleted it":        {set, func(p *pruning) { delete(p.Baseline.Prior.Objects, setKey) }, true},
-		"it is still rendered":           {set, func(p *pruning) { p.render(setKey, setWithClaim) }, false},
-		"it has no PVCs":                 {objects{setKey: strings.Replace(setWithClaim, "volumeClaimTemplates", "x", 1)}, nil, false},
-		"it is in another namespace":     {objects{"StatefulSet.apps/other/db": setWithClaim}, nil, false},
-		"it takes its PVCs along":        {set, func(p *pruning) { p.deleteWithSet(first) }, false},
-		"it leaves the PVC of a former replica": {
-			set, func(p *pruning) { p.deleteWithSet(first, loss.PVC{Name: "data-db-1", Ordinal: 1}) }, true,
-		},
+		"the PVCs of a StatefulSet stay":       {set, nil, true},
+		"the StatefulSet is orphaned":          {set, func(p *pruning) { p.item(setKey).DeletePolicy = component.DeleteOrphan }, true},
+		"somebody has deleted it":              {set, func(p *pruning) { delete(p.Baseline.Prior.Objects, setKey) }, true},
+		"it stays, and still reads the Secret": {set, func(p *pruning) { p.render(setKey, setWithClaim) }, true},
+		"existingSecret names another Secret":  {set, switchesSecret, true},
+		"the key of a vendor leaves alone": {set, func(p *pruning) {
+			switchesSecret(p)
+			p.render("Secret/n/session", `{"stringData":{"key":"`+generatedText+`"}}`)
+		}, false},
+		"it has no PVCs":                           {objects{setKey: strings.Replace(setWithClaim, "volumeClaimTemplates", "x", 1)}, nil, false},
+		"it is in another namespace":               {objects{"StatefulSet.apps/other/db": setWithClaim}, nil, false},
+		"whenDeleted: Delete alone deletes no PVC": {set, func(p *pruning) { p.deleteWithSet(first) }, true},
+		"it takes its PVCs along":                  {set, takesAlong(first), false},
+		"it leaves the PVC of a former replica":    {set, takesAlong(first, loss.PVC{Name: "data-db-1", Ordinal: 1}), true},
 		"it leaves a PVC that is marked to keep": {
-			set, func(p *pruning) { p.deleteWithSet(loss.PVC{Name: "data-db-0", Policy: string(component.DeleteOrphan)}) }, true,
+			set, takesAlong(loss.PVC{Name: "data-db-0", Policy: string(component.DeleteOrphan)}), true,
 		},
-		"the Namespace is deleted": {objects{setKey: setWithClaim, "Namespace/n": "{}"}, nil, false},
+		"the Namespace is deleted": {objects{setKey: setWithClaim, "Namespace/n": "{}"}, deleting("Namespace/n"), false},
 		"the Namespace is orphaned": {
 			objects{setKey: setWithClaim, "Namespace/n": "{}"}, func(p *pruning) { p.item("Namespace/n").Adopted = true }, true,
 		},
 
-		"the PVC of a Deployment is deleted": {deployment, nil, false},
-		"it is orphaned":                     {deployment, func(p *pruning) { p.item(claimKey).DeletePolicy = component.DeleteOrphan }, true},
-		"it stays in the manifests":          {deployment, func(p *pruning) { p.render(claimKey, "{}") }, true},
-		"a renamed Deployment mounts it":     {deployment, func(p *pruning) { p.render("Deployment.apps/n/new", deploymentWithClaim) }, true},
-		"it belongs to somebody else":        {objects{"Deployment.apps/n/db": deploymentWithClaim}, nil, true},
-		"only a CronJob has mounted it":      {objects{"CronJob.batch/n/dump": cronJobWithClaim}, nil, false},
+		"a custom resource stays for its PVC": {database, ownsPVC, true},
+		"it owns no PVC":                      {database, nil, false},
+		"it is deleted with its PVC":          {database, func(p *pruning) { ownsPVC(p); deleting(databaseKey)(p) }, false},
+
+		"an earlier update has left a PVC": {nil, remembers, true},
+		"that PVC is back, and is deleted": {objects{claimKey: "{}"}, func(p *pruning) { remembers(p); deleting(claimKey)(p) }, false},
+
+		"the PVC of a Deployment stays":  {deployment, nil, true},
+		"it is deleted":                  {deployment, deleting(claimKey), false},
+		"it was never bound":             {deployment, func(p *pruning) { p.see(claimKey, loss.DataOwner{Unbound: true}) }, false},
+		"it is orphaned":                 {deployment, func(p *pruning) { p.item(claimKey).DeletePolicy = component.DeleteOrphan }, true},
+		"it stays in the manifests":      {deployment, func(p *pruning) { p.render(claimKey, "{}") }, true},
+		"a renamed Deployment mounts it": {deployment, func(p *pruning) { p.render("Deployment.apps/n/new", deploymentWithClaim) }, true},
+		"it belongs to somebody else":    {objects{"Deployment.apps/n/db": deploymentWithClaim}, nil, true},
+		"only a CronJob has mounted it":  {objects{"CronJob.batch/n/dump": cronJobWithClaim}, nil, false},
 
 		"the Deployment only reads the PVC": {
 			objects{"Deployment.apps/n/db": strings.Replace(deploymentWithClaim, `"files"`, `"files","readOnly":true`, 1)}, nil, false,
@@ -137,7 +193,8 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 			p.Baseline.Record.Generated = nil
 		}, true},
 
-		"the Secret has its own delete policy": {set, func(p *pruning) { p.item(passwordKey).DeleteExplicit = true }, false},
+		"the Secret has its own delete policy": {set, deleting(passwordKey), false},
+		"that policy is a request to keep it":  {set, func(p *pruning) { p.annotate(passwordKey, component.DeleteOrphanOnDelete) }, true},
 		"it is marked as absent": {
 			set, func(p *pruning) { p.Desired.Rendered.Unwanted = []*component.Want{{Key: passwordKey}} }, false,
 		},
@@ -154,7 +211,7 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 			if test.stays {
 				want = []string{passwordKey}
 			}
-			if diff := cmp.Diff(want, slices.Sorted(maps.Keys(p.StillUsed()))); diff != "" {
+			if diff := cmp.Diff(want, p.passwords()); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -163,7 +220,55 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 
 func TestAMaskedNameKeepsAllRemovedSecrets(t *testing.T) {
 	p := newPruning(map[string]string{setKey: strings.Replace(setWithClaim, "login", "(sensitive, 1)", 1)})
-	if diff := cmp.Diff([]string{passwordKey, "Secret/n/unused"}, slices.Sorted(maps.Keys(p.StillUsed()))); diff != "" {
+	if diff := cmp.Diff([]string{passwordKey, "Secret/n/unused"}, p.passwords()); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func idOfKey(key string) object.ID {
+	id, _ := object.ParseID(key)
+	return id
+}
+
+func TestWhichVolumesASecretRemembers(t *testing.T) {
+	const deployment = "Deployment.apps/n/db"
+	type objects = map[string]string
+	shop := objects{deployment: deploymentWithClaim, claimKey: "{}"}
+	with := func(old, text string) string { return strings.Replace(deploymentWithClaim, old, text, 1) }
+	remembers := func(p *pruning) { p.item(passwordKey).FormerPVCs = []object.ID{idOfKey(claimKey)} }
+
+	for name, test := range map[string]struct {
+		before, after objects
+		change        func(*pruning)
+		want          string
+	}{
+		"nothing changes":                {shop, shop, nil, ""},
+		"the workload gets another name": {shop, objects{"Deployment.apps/n/new": deploymentWithClaim}, nil, ""},
+		"the PVC gets another name":      {shop, objects{deployment: with("files", "other")}, nil, claimKey},
+		"the former PVC is deleted":      {shop, objects{deployment: with("files", "other")}, deleting(claimKey), ""},
+		"the pods read another Secret":   {shop, objects{deployment: with("login", "vault"), claimKey: "{}"}, nil, claimKey},
+		"a StatefulSet leaves":           {objects{setKey: setWithClaim}, nil, nil, "PersistentVolumeClaim/n/data-db-*"},
+		"an earlier update has left it":  {nil, nil, remembers, claimKey},
+		"the user reverts":               {nil, shop, remembers, ""},
+		"no value is generated":          {shop, nil, func(p *pruning) { p.Baseline.Record.Generated = nil }, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPruning(test.before)
+			p.render(passwordKey, "{}")
+			for key, text := range test.after {
+				p.render(key, text)
+			}
+			if test.change != nil {
+				test.change(p)
+			}
+
+			want := map[string][]object.ID{}
+			if test.want != "" {
+				want[passwordKey] = []object.ID{idOfKey(test.want)}
+			}
+			if diff := cmp.Diff(want, p.FormerPVCs()); diff != "" {
+				t.Error(diff)
+			}
+		})
 	}
 }

@@ -1,0 +1,25 @@
+package overview
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestThePVCsOfAStatefulSetAreLeftInTheCluster(t *testing.T) {
+	planned := Change{
+		Namespace: "shop",
+		Staying:   []string{"Secret/shop/login"},
+		LeftPVCs:  []string{"PersistentVolumeClaim/shop/data-db-*", "PersistentVolumeClaim/shop/logs-db-*"},
+	}
+	want := []string{"Left in the cluster: PersistentVolumeClaim data-db-*, logs-db-*, Secret login"}
+	if diff := cmp.Diff(want, planned.stayingLines()); diff != "" {
+		t.Error(diff)
+	}
+
+	// A saved plan has these PVCs only in its overview.
+	saved := Change{Namespace: "shop", Staying: planned.Staying, SavedOverview: "Overview:\n" + want[0] + "\nNew: Service db\n"}
+	if diff := cmp.Diff(want, saved.stayingLines()); diff != "" {
+		t.Error(diff)
+	}
+}

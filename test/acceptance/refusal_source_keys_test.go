@@ -36,7 +36,7 @@ func TestAccAnUnknownKeyInSourceIsRefused(t *testing.T) {
 	late(`verison = "1.2.3"`)
 	s.file("main.tf", webComponent("source = jsondecode(terraform_data.source.output)"))
 	s.expectSays(s.applyFails(), "Did you mean version?")
-	s.expectNothingApplied()
+	s.expectGone(pageID, "Secret/NAMESPACE/component.web")
 
 	late(`version = "1.2.3"`)
 	s.apply()

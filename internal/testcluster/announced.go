@@ -98,9 +98,6 @@ func (a *Audit) ExpectAnnounced(tb testing.TB, before, after map[string]string, 
 			announced = "created first"
 		}
 		effect := effectOf(writes[id])
-		if announced == "" && effect == "updated" && a.MayReapply != nil && a.MayReapply(id) {
-			continue
-		}
 		if !slices.Contains(allowedEffects[announced], effect) && !slices.Contains(except, id) {
 			tb.Errorf("%s: the attribute changes was %q and is %q, but the effect of the apply is %q: %v",
 				id, before[id], after[id], effect, writes[id])

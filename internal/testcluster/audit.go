@@ -47,10 +47,6 @@ func (w Write) String() string {
 
 // Audit reads the audit log of a test cluster, beginning with the first request after it was opened.
 type Audit struct {
-	// MayReapply reports whether [Audit.ExpectAnnounced] accepts an update of an object whose entry stays the same,
-	// because its reapply interval has passed. It can be nil.
-	MayReapply func(id string) bool
-
 	path   string
 	offset int64
 	client rest.Interface

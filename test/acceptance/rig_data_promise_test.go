@@ -22,6 +22,18 @@ type dataPromise struct {
 	kubeconfigs []string
 	// saved has a savedPlan for the digest of each plan file, because stories copy these files.
 	saved sync.Map
+	// lost has the losses of the last apply for each [site].
+	lost sync.Map
+}
+
+// site is the folder of a configuration, and one of its clusters.
+type site struct{ dir, kubeconfig string }
+
+// lostAt returns the data that the last apply has cost.
+func (p *dataPromise) lostAt(at site) []testcluster.Loss {
+	known, _ := p.lost.Load(at)
+	losses, _ := known.([]testcluster.Loss)
+	return losses
 }
 
 // savedPlan is what a plan has printed, and the data that it has named in each cluster.
@@ -46,7 +58,7 @@ func (p *dataPromise) clusters() []string {
 }
 
 // watch begins the check in all clusters. The function that ends it gets the approval for each kubeconfig.
-func (p *dataPromise) watch(mentions string) func(approved func(string) testcluster.Approval) {
+func (p *dataPromise) watch(dir, mentions string) func(approved func(string) testcluster.Approval) {
 	watches := map[string]*testcluster.DataWatch{}
 	for _, kubeconfig := range p.clusters() {
 		scope := testcluster.Scope{Kubeconfig: kubeconfig, Namespace: p.namespace, Mentions: mentions}
@@ -54,7 +66,7 @@ func (p *dataPromise) watch(mentions string) func(approved func(string) testclus
 	}
 	return func(approved func(string) testcluster.Approval) {
 		for kubeconfig, watch := range watches {
-			watch.ExpectNamedLosses(p.T, approved(kubeconfig))
+			p.lost.Store(site{dir, kubeconfig}, watch.ExpectNamedLosses(p.T, approved(kubeconfig)))
 		}
 	}
 }
@@ -102,12 +114,12 @@ func (p *dataPromise) beforeApply(dir, lastArgument string) func(tfcli.Result) {
 	if file := contentOf(dir, lastArgument); file != nil {
 		known, _ := p.saved.Load(sha256.Sum256(file))
 		plan, _ := known.(savedPlan)
-		check := p.watch(state + plan.printed)
+		check := p.watch(dir, state+plan.printed)
 		return func(tfcli.Result) {
 			check(func(kubeconfig string) testcluster.Approval { return plan.approved[kubeconfig] })
 		}
 	}
-	check := p.watch(state)
+	check := p.watch(dir, state)
 	// With -auto-approve, Terraform prints the warnings of the plan at the end, among those of the apply.
 	// So only a saved plan can show that the second plan names no further data.
 	return func(result tfcli.Result) {

@@ -14,7 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
-// planPromise lets the judge check each successful apply and destroy of a story.
+// planPromise lets the judge check each successful apply and destroy of a story. Its laws also hold for a
+// failed one, if the plan was saved.
 type planPromise struct {
 	// data knows the clusters of the story, and what its saved plans have printed.
 	data *dataPromise
@@ -43,9 +44,6 @@ func (p *planPromise) observer(path string) tfcli.Observer {
 
 		watches := p.watch()
 		return func(result tfcli.Result) {
-			if result.ExitCode != 0 {
-				return
-			}
 			output.Plan = result.Stdout
 			if file != nil {
 				known, _ := p.data.saved.Load(sha256.Sum256(file))
@@ -53,12 +51,22 @@ func (p *planPromise) observer(path string) tfcli.Observer {
 				output.Plan, output.Apply = plan.printed, result.Stdout
 				output.Saved = reader.saved(plan.printed, name)
 			}
-			allVerdicts.add(p.judge(output, watches))
+			if result.ExitCode != 0 && output.Saved == "" {
+				return
+			}
+
+			p.end(output, watches)
+			p.expectLawful(dir, output, watches)
+			if result.ExitCode == 0 {
+				allVerdicts.add(p.judge(output, watches))
+			}
 		}
 	}
 }
 
-func (p *planPromise) watch() (watches []*judge.Watch) {
+// watch returns a watch for each kubeconfig.
+func (p *planPromise) watch() map[string]*judge.Watch {
+	watches := map[string]*judge.Watch{}
 	for _, kubeconfig := range p.data.clusters() {
 		suffix := ""
 		if kubeconfig == p.shared {
@@ -69,16 +77,41 @@ func (p *planPromise) watch() (watches []*judge.Watch) {
 			p.data.Errorf("watch the cluster of %s: %v", kubeconfig, err)
 			continue
 		}
-		watches = append(watches, watch)
+		watches[kubeconfig] = watch
 	}
 	return watches
 }
 
-func (p *planPromise) judge(output judge.Output, watches []*judge.Watch) judge.Verdict {
-	var clusters []judge.Cluster
+// end stops the watches, before anything judges what they have seen.
+func (p *planPromise) end(output judge.Output, watches map[string]*judge.Watch) {
 	for _, watch := range watches {
 		watch.End(p.data.T, output)
-		clusters = append(clusters, watch)
+	}
+}
+
+// expectLawful checks the laws of the judge. The [dataPromise] must have seen the end of the apply.
+func (p *planPromise) expectLawful(dir string, output judge.Output, watches map[string]*judge.Watch) {
+	if output.Saved == "" {
+		return // The plan changes no component, or else the judge reports that it lacks the saved plan.
+	}
+	consent, err := judge.ConsentOf(output.Saved)
+	if err != nil {
+		p.data.Error(err)
+		return
+	}
+
+	for kubeconfig, watch := range watches {
+		if broken := judge.BrokenLaws(consent, watch, p.data.lostAt(site{dir, kubeconfig})); len(broken) > 0 {
+			p.data.Errorf("the apply has broken a law:\n  %s\n%.30000s", strings.Join(broken, "\n  "),
+				strippedOfOverrides(output.Plan+output.Apply))
+		}
+	}
+}
+
+func (p *planPromise) judge(output judge.Output, watches map[string]*judge.Watch) judge.Verdict {
+	var clusters []judge.Cluster
+	for _, kubeconfig := range slices.Sorted(maps.Keys(watches)) {
+		clusters = append(clusters, watches[kubeconfig])
 	}
 	if len(clusters) == 0 {
 		return judge.Verdict{} // The test has failed already.

@@ -27,7 +27,9 @@ func (s *story) runInTwoJobs(args []string) tfcli.Result {
 	watches := s.plans.watch()
 	applied := s.runOnce(apply...)
 	if applied.ExitCode == 0 {
-		s.plans.judge(judge.Output{Plan: planned.Stdout, Apply: applied.Stdout, Saved: saved}, watches)
+		output := judge.Output{Plan: planned.Stdout, Apply: applied.Stdout, Saved: saved}
+		s.plans.end(output, watches)
+		s.plans.judge(output, watches)
 	}
 	return joined(planned, applied)
 }

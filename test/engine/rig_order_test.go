@@ -30,6 +30,7 @@ func (s *story) applyInOrder(ctx context.Context, planned *plan.Plan, approved m
 	s.wantNoBug(err)
 
 	rules.operation = s.operationOf(sent, planned.Preview.Component.Identity())
+	s.written = rules.objects
 	rules.check(err)
 	s.wantNoBrokenRule(&rules.orderRules)
 	s.wantSpared(rules.operation, text(result.Warnings)+full(err))
@@ -44,6 +45,7 @@ func (s *story) deleteInOrder(ctx context.Context, request engine.Deletion) ([]f
 	s.wantNoBug(err)
 
 	rules := orderRules{operation: s.operationOf(sent, request.Identity)}
+	s.written = rules.objects
 	rules.checkDeletion(request.Prior)
 	s.wantNoBrokenRule(&rules)
 	s.wantSpared(rules.operation, text(warnings)+full(err))

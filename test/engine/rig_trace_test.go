@@ -115,6 +115,11 @@ func (w sentRequest) deletes() bool { return w.method == http.MethodDelete }
 // mayHaveArrived reports whether the API server has accepted the write, or its answer is lost.
 func (w sentRequest) mayHaveArrived() bool { return w.code < http.StatusMultipleChoices }
 
+// mayChangeExisting reports whether the write can have changed or deleted an object.
+func (w sentRequest) mayChangeExisting() bool {
+	return w.mayHaveArrived() && w.code != http.StatusCreated
+}
+
 // endsBefore reports whether the write was over when another one was sent.
 func (w sentRequest) endsBefore(other sentRequest) bool { return w.answered < other.sent }
 

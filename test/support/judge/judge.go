@@ -14,6 +14,9 @@
 //   - Each manual edit that the plan removes had the manager that it names, and is gone.
 //   - The printed plan names each object that is created, deleted, recreated or restarted.
 //
+// [BrokenLaws] checks what no plan can allow, and also applies to a failed run: that data and generated passwords
+// stay, and that values change only in objects which the saved plan names.
+//
 // It knows only what Terraform has printed, the entries of "changes" in the saved plan, the audit log, and what the
 // API server says about live objects.
 //

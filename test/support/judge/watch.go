@@ -204,6 +204,39 @@ func (w *Watch) Read(id ID) (States, error) {
 	return w.objects[id], nil
 }
 
+// List implements [History].
+func (w *Watch) List(kind ID) ([]States, error) {
+	versions := w.versionsOf(kind)
+	if len(versions) == 0 {
+		return nil, nil
+	}
+
+	client := w.client.Resource(versions[0].resource).Namespace(kind.Namespace)
+	after, errAfter := client.List(w.ctx, metav1.ListOptions{})
+	before, errBefore := client.List(w.ctx, metav1.ListOptions{
+		ResourceVersion:      w.version,
+		ResourceVersionMatch: metav1.ResourceVersionMatchExact,
+	})
+	if err := errors.Join(errAfter, errBefore); err != nil {
+		return nil, err
+	}
+
+	var all []States
+	indexes := map[string]int{}
+	for i, object := range before.Items {
+		indexes[object.GetName()] = i
+		all = append(all, States{Before: &object})
+	}
+	for _, object := range after.Items {
+		if i, existed := indexes[object.GetName()]; existed {
+			all[i].After = &object
+		} else {
+			all = append(all, States{After: &object})
+		}
+	}
+	return all, nil
+}
+
 func wasAppliedIn(object *unstructured.Unstructured, t servedType) bool {
 	return object != nil && slices.ContainsFunc(object.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == provider && entry.APIVersion == t.resource.GroupVersion().String()

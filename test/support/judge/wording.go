@@ -242,3 +242,22 @@ var (
 	helmRecordName  = regexp.MustCompile(`^sh\.helm\.release\.v1\.`)
 	restoredByStart = regexp.MustCompile(`^\.spec\.(replicas|suspend|persistentVolumeClaimRetentionPolicy)`)
 )
+
+// The annotations that only the laws read, and the entries of the Secrets of a record.
+const (
+	deletePolicyMark   = "delete-policy"
+	updatePolicyMark   = "update-policy"
+	adoptionPolicyMark = "adoption-policy"
+	releaseAnnotation  = "meta.helm.sh/release-name"
+	recordEntry        = "record"
+	chunksEntry        = "chunks"
+)
+
+var (
+	// entryUnwanted is for an object with the reconcile policy "absent", also if the refresh has found it.
+	entryUnwanted = regexp.MustCompile(`^(kept absent|present)\b`)
+	// randomFunction matches the functions of templates whose result can be a password.
+	randomFunction = regexp.MustCompile(`^(rand|uuid)`)
+	// markOfTool matches the labels and annotations in which the provider, kubectl and Kubernetes keep their books.
+	markOfTool = regexp.MustCompile(`/(owner-id|digest|adopted|last-applied-configuration)$|^deployment\.kubernetes\.io/revision$`)
+)

@@ -54,7 +54,8 @@ type edit struct{ file, before, after string }
 
 func TestPoliciesBesideUnknownValues(t *testing.T) {
 	applied, namespace := inCluster(t)
-	ownNamespace := "{apiVersion: v1, kind: Namespace, metadata: {name: " + namespace + "-more}}\n---\n"
+	ownNamespace := "{apiVersion: v1, kind: Namespace, metadata: {annotations: {terraform-provider-component/delete-policy: delete}, " +
+		"name: " + namespace + "-more}}\n---\n"
 	applied.write("manifests/more.yaml", ownNamespace+"{apiVersion: v1, kind: ConfigMap, metadata: {name: more}, data: {a: b}}")
 	applied.terraform("apply", "-input=false", "-auto-approve")
 	applied.write("late.tf", late)
@@ -120,11 +121,12 @@ func TestPoliciesBesideUnknownValues(t *testing.T) {
 		})
 	}
 
-	t.Run("a generated name hides no deletion of data", func(t *testing.T) {
+	t.Run("a generated name hides no data that leaves", func(t *testing.T) {
 		t.Parallel()
 		w := applied.copy(t)
-		w.useChart(ownNamespace + `{apiVersion: v1, kind: ConfigMap, metadata: {name: "a-{{ randAlpha 5 | lower }}"}}`)
-		w.expectVerdicts(namespace, []string{"Data deleted: PersistentVolumeClaim data"}, []string{unknownObjects})
+		w.useChart(`{apiVersion: v1, kind: ConfigMap, metadata: {name: "a-{{ randAlpha 5 | lower }}"}}`)
+		leaving := []string{"Data deleted: Namespace NAMESPACE-more", "Left in the cluster: PersistentVolumeClaim data"}
+		w.expectVerdicts(namespace, leaving, []string{unknownObjects})
 	})
 
 	t.Run("the replacement of a chart with a lookup gets only the warning", func(t *testing.T) {

@@ -49,12 +49,12 @@ deny contains sprintf("%s: %s would leave the component", [gone.component, gone.
 	split(gone.id, "/")[0] in kept_for_ever
 }
 
-# A generated name makes all names unknown, but the overview still says which data is certain to be deleted.
+# A generated name makes all names unknown, but the overview still says which data is certain to leave.
 deny contains sprintf("%s: %s", [change.address, line]) if {
 	some change in components
 	names_are_unknown(change)
 	some line in split(change.change.after.what_changes, "\n")
-	startswith(line, "Data deleted:")
+	regex.match(`^Data deleted:|^Left in the cluster:.* (PersistentVolumeClaim|Namespace|CustomResourceDefinition|CRDs?) `, line)
 }
 
 containers contains {"id": p.id, "component": p.component, "container": container} if {

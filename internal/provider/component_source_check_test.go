@@ -207,7 +207,7 @@ func TestEachArgumentIsRefusedInsideSource(t *testing.T) {
 func TestAdviceOnAnUnknownKey(t *testing.T) {
 	for want, source := range map[string]attributes{
 		"Did you mean version? The keys of source.helm_chart are: name, path, repository, verify, version.": sourceWith(
-			"helm_chart.verison", tfvalue.Unknown{}),
+			"helm_chart.vresion", tfvalue.Unknown{}),
 		"Did you mean name? It is what helm_release calls chart.": sourceWith("helm_chart.chart", "web"),
 		"Did you mean skip_crds? Set it beside source.":           sourceWith("helm_chart.skip_crd", "true"),
 		"Set name in source.helm_chart, or beside source.":        {"name": "web", "helm_chart": attributes{}, "flux": nil},

@@ -20,13 +20,6 @@ func TestAccASensitiveVariableInValuesIsPrinted(t *testing.T) {
 	s.expectNoLeak("the plan", s.plan(), secret)
 }
 
-func TestAccAMisspeltVersionSelectsTheLatestChart(t *testing.T) {
-	s := newStory(t, "misspelt")
-	url := serveStandIn(t, "shop", "2.0.0", "", map[string]string{"app.yaml": settingsWith("a: b")})
-	s.file("main.tf", webComponent(`source = { helm_chart = { repository = "`+url+`", name = "shop", verison = "1.0.0" } }`)) //nolint:misspell // the user's mistake
-	s.expectSays(s.plan(), "Overview: 1 to create; version 2.0.0", "is not pinned", "check its spelling")
-}
-
 func TestAccIgnoreChangesKeepsNoManualEdit(t *testing.T) {
 	s := newStory(t, "ignore-all")
 	s.files(oneMap)

@@ -23,9 +23,9 @@ func TestAccAnUnknownKeyInSourceIsRefused(t *testing.T) {
 		return `{ helm_chart = { repository = "` + url + `", name = "page", ` + keys + ` } }`
 	}
 
-	s.file("main.tf", webComponent("source = "+chart(`verison = "1.2.3", set_sensitive = "quiet-otter-4711"`)))
+	s.file("main.tf", webComponent("source = "+chart(`vresion = "1.2.3", set_sensitive = "quiet-otter-4711"`)))
 	said := s.terraform(1, "validate", "-no-color")
-	s.expectSays(said, "with component.web", "Unknown key source.helm_chart.verison", "Did you mean version?",
+	s.expectSays(said, "with component.web", "Unknown key source.helm_chart.vresion", "Did you mean version?",
 		"Set set_sensitive beside source.")
 	s.expectOmits(said, "quiet-otter-4711")
 
@@ -33,7 +33,7 @@ func TestAccAnUnknownKeyInSourceIsRefused(t *testing.T) {
 	late := func(keys string) {
 		s.file("late.tf", `resource "terraform_data" "source" { input = jsonencode(`+chart(keys)+`) }`)
 	}
-	late(`verison = "1.2.3"`)
+	late(`vresion = "1.2.3"`)
 	s.file("main.tf", webComponent("source = jsondecode(terraform_data.source.output)"))
 	s.expectSays(s.applyFails(), "Did you mean version?")
 	s.expectGone(pageID, "Secret/NAMESPACE/component.web")

@@ -98,7 +98,7 @@ func registriesSchema() schema.ListNestedBlock {
 			"require_signature": schema.BoolAttribute{
 				Optional: true,
 				MarkdownDescription: "If `true`, the provider refuses charts and OCI artifacts from this server if their source does " +
-					"not set `verify`. Enable it if you rely on signatures, because Terraform ignores a misspelt `verify`. Default: `false`.",
+					"not set `verify`. Enable it if you rely on signatures, so that no source can leave them out. Default: `false`.",
 			},
 			"headers": schema.MapAttribute{
 				Optional:    true,

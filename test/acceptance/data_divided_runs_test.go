@@ -61,7 +61,7 @@ func TestAccDividedApplyKeepsAClaimThatIsNewerThanThePlan(t *testing.T) {
 // claimInComponentA applies the component a with a claim, which the story will move to the component b.
 func claimInComponentA(t *testing.T) *story {
 	s := newStory(t, "divided")
-	s.file("objects/data.yaml", claimManifest("data"))
+	s.file("objects/data.yaml", claimManifest("data, annotations: {terraform-provider-component/delete-policy: delete}"))
 	s.twoComponents(map[string][]string{"a": {"data"}}, "", "")
 	s.apply()
 	return s

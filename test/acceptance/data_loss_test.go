@@ -79,7 +79,8 @@ func TestAccReportShowsTheClaimOfALostReplica(t *testing.T) {
 func TestAccPlanNamesDataThatIsLostInTwoWays(t *testing.T) {
 	s := newStory(t, "two-losses")
 	s.files(scalingSet)
-	s.file("manifests/namespace.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-old}}")
+	s.file("manifests/namespace.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-old, "+
+		"annotations: {terraform-provider-component/delete-policy: delete}}}")
 	s.component()
 	s.apply()
 	s.replace("manifests/app.yaml", "replicas: 2", "replicas: 1")

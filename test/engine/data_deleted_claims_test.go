@@ -73,7 +73,7 @@ func TestOurOwnDeletionsOfClaimsGetNoWarning(t *testing.T) {
 	t.Parallel()
 	const surplus = "PersistentVolumeClaim/data-db-1"
 	s := newRig(t).story("c", claimWith("annotations: {terraform-provider-component/purge-order: '0'}")+
-		uploadsClaim+dbWith("replicas: 2, "+deletesScaled))
+		deletable(uploadsClaim)+dbWith("replicas: 2, "+deletesScaled))
 	s.mustApply()
 	s.compare("", text(s.warningsOfRefresh()))
 	s.edit(uploadsID, otherFinalizer)

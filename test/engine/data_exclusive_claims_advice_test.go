@@ -87,24 +87,14 @@ func loginOf(name string) string {
 func TestTheAdviceOfARenameLeavesNoSecondServer(t *testing.T) {
 	t.Parallel()
 	const claim = "data-db-0"
-	deleting := slowToEnd(dbWith(deletesWithSet))
-	for name, test := range map[string]struct {
-		former string
-		follow func(s *story, said string)
-	}{
-		"the chart's own claim": {claimNamed(claim) + serverOn("db", claim), func(s *story, said string) {
-			s.annotateAsAdvised("PersistentVolumeClaim/"+claim, s.advised(said, `of a PVC(.*)kubectl annotate is enough`))
-		}},
-		"whenDeleted: Delete": {deleting, func(s *story, said string) {
-			s.awaitOwner(claim)
-			s.write(loginOf("db") + strings.Replace(deleting, "whenDeleted: Delete", s.advised(said, `first apply (whenDeleted: \w+)`), 1))
-			s.mustApply()
-		}},
+	for name, former := range map[string]string{
+		"the chart's own claim": claimNamed(claim) + serverOn("db", claim),
+		"whenDeleted: Delete":   slowToEnd(dbWith(deletesWithSet)),
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			renamed := loginOf("primary") + claimNamed("empty") + serverOn("primary", "empty")
-			s := newRig(t).story("c", loginOf("db")+test.former)
+			s := newRig(t).story("c", loginOf("db")+deletable(former))
 			s.mustApply()
 			volume := s.volumeOfClaim(claim)
 			await := s.watchHolders(claim)
@@ -112,10 +102,10 @@ func TestTheAdviceOfARenameLeavesNoSecondServer(t *testing.T) {
 			s.write(renamed)
 			said := s.planWarnings()
 			ofUnknownValues, _ := notice.DataWarning(s.prior, s.component, object.AnnotationPrefix)
-			s.wantSays(strings.Join(ofUnknownValues.Lines, "\n"), s.advised(said, `(To keep the .*)`))
+			s.wantSays(strings.Join(ofUnknownValues.Lines, "\n"), s.advised(said, `(To keep the .* without the annotation .*)`))
 			s.wantOmits(said, "delete_policy")
-			test.follow(s, said)
-			s.annotateAsAdvised(s.advised(said, `password from (\S+),`), said)
+			s.write(loginOf("db") + former)
+			s.mustApply()
 			s.write(renamed)
 			s.wantSays(s.planWarnings(), stopFirst, "existingClaim")
 			s.mustApply()
@@ -125,7 +115,8 @@ func TestTheAdviceOfARenameLeavesNoSecondServer(t *testing.T) {
 			s.switchTo(component.StatusReady)
 			await(2)
 			s.compare(volume, s.volumeOfClaim(claim))
-			s.mustLive("Secret/db")
+			// The user has written that password, and still knows it.
+			s.compare(true, s.live("Secret/db") == nil)
 		})
 	}
 }

@@ -146,6 +146,7 @@ func TestTheAdvisedStopKeepsTheVolumeOfARenamedWorkload(t *testing.T) {
 	const claim = "data-db-0"
 	set := slowToEnd(dbWith(""))
 	deleting := slowToEnd(dbWith(deletesWithSet))
+	asking := deletable(deleting)
 	own := claimNamed(claim) + serverOn("db", claim)
 	renamed := withPodSpec(workload("StatefulSet", "primary", ""), claimVolume(claim))
 	stop := func(s *story, former string) {
@@ -157,7 +158,7 @@ func TestTheAdvisedStopKeepsTheVolumeOfARenamedWorkload(t *testing.T) {
 		_, err := s.plan()
 		s.wantError(err, "A PVC that is still mounted would be deleted")
 		s.wantOmits(full(err), "Orphan")
-		return strings.Replace(deleting, "whenDeleted: Delete", s.advised(full(err), `first apply (whenDeleted: \w+)`), 1)
+		return strings.Replace(asking, "whenDeleted: Delete", s.advised(full(err), `first apply (whenDeleted: \w+)`), 1)
 	}
 	for name, test := range map[string]struct {
 		former string
@@ -169,10 +170,14 @@ func TestTheAdvisedStopKeepsTheVolumeOfARenamedWorkload(t *testing.T) {
 			stop(s, set)
 		}},
 		"the chart's own claim": {own, func(s *story) { stop(s, own) }},
-		"Retain with the stop":  {deleting, func(s *story) { stop(s, retaining(s)) }},
-		"Retain after the stop": {deleting, func(s *story) {
+		"whenDeleted: Delete without the annotation": {deleting, func(s *story) {
 			s.awaitOwner(claim)
 			stop(s, deleting)
+		}},
+		"Retain with the stop": {asking, func(s *story) { stop(s, retaining(s)) }},
+		"Retain after the stop": {asking, func(s *story) {
+			s.awaitOwner(claim)
+			stop(s, asking)
 			stop(s, retaining(s))
 		}},
 		"an orphan": {set, func(s *story) {

@@ -128,25 +128,19 @@ func TestAPermissionCountsOnlyOnceItIsApplied(t *testing.T) {
 	annotated := func(annotations ...string) string {
 		return claimWith("labels: {v: two}, annotations: {" + strings.Join(annotations, ", ") + "}")
 	}
-	for name, test := range map[string]struct {
-		annotation, cause string
-		policy            component.UpdatePolicy
-	}{
-		"update-policy": {prefix + "update-policy: recreate", "its update policy", component.UpdateSSAOverride},
-		"update_policy": {"a: b", "its update policy", component.UpdateRecreate},
-		"purge-order":   {prefix + "purge-order: '0'", "its annotation " + prefix + "purge-order", component.UpdateSSAOverride},
+	for name, test := range map[string]struct{ annotation, cause string }{
+		"update-policy": {prefix + "update-policy: recreate", "its update policy Recreate"},
+		"purge-order":   {prefix + "purge-order: '0'", "its annotation " + prefix + "purge-order"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newRig(t).story("c", volumeClaim)
-			s.component.Defaults.Update = test.policy
 			s.mustApply()
 			uid := s.mustLive(dataClaim).GetUID()
 
 			s.write(annotated(test.annotation, asksForDeletion))
 			_, err := s.plan()
 			s.wantError(err, "Data would be deleted without approval", test.cause)
-			s.wantOmits(full(err), "annotation "+prefix+"update-policy: recreate")
 
 			advised := []string{s.advisedAnnotation(full(err), "delete-policy")}
 			if name != "purge-order" {
@@ -179,6 +173,27 @@ func TestAPermissionCountsOnlyOnceItIsApplied(t *testing.T) {
 		s.mustApply()
 		s.compare("", s.lastingClaims())
 	})
+}
+
+// The custom resource has no annotation that the user could remove.
+func TestTheAdviceFitsTheUpdatePolicyOfTheComponent(t *testing.T) {
+	t.Parallel()
+	s := databaseStory(t, "")
+	s.component.Defaults.Update = component.UpdateRecreate
+	s.write(ordersDatabase("", "engine: a, size: 2"))
+	_, err := s.plan()
+	s.wantError(err, "its update policy Recreate would delete the data of "+ordersClaim)
+	s.wantOmits(full(err), "remove the annotation")
+
+	override := s.advisedAnnotation(full(err), "update-policy")
+	s.write(ordersWith(override+", "+s.advisedAnnotation(full(err), "delete-policy"), "engine: a, size: 2"))
+	s.mustApply()
+	s.compare(0, len(s.lost))
+
+	s.write(ordersWith(asksForDeletion, "engine: a, size: 3"))
+	s.wantSays(s.planWarnings(), ordersNamed, override)
+	s.annotateClaim(ordersClaim, keptByPolicy)
+	s.wantRefused("marked to be kept", override)
 }
 
 func TestTheAnnotationOfANamespaceCoversItsPVCs(t *testing.T) {

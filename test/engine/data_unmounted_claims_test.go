@@ -70,7 +70,7 @@ func TestAPlanNamesOnlyUnmountedClaimsThatKeepData(t *testing.T) {
 	t.Parallel()
 	bare := withPodSpec(workload("Deployment", "shop", ""), "volumes: [{name: files, emptyDir: {}}]")
 	absent := withPodSpec(workload("Deployment", "idle", "replicas: 0,"), claimVolume("absent"))
-	s := newRig(t).story("c", uploadsClaim+mounting("shop", "uploads")+absent)
+	s := newRig(t).story("c", deletable(uploadsClaim)+mounting("shop", "uploads")+absent)
 	s.mustApply()
 	s.write(uploadsClaim + bare + workload("Deployment", "idle", "replicas: 0,"))
 	s.compare("uploads", s.unmountedClaims())
@@ -162,7 +162,7 @@ func TestAPlanNamesAnUnmountedClaimOnce(t *testing.T) {
 
 func TestDeletedDataComesBeforeHarmlessWarnings(t *testing.T) {
 	t.Parallel()
-	s := newRig(t).story("c", dbWith(deletesWithSet)+workload("Deployment", "web", "strategy: {rollingUpdate: {maxSurge: 50%}},"))
+	s := newRig(t).story("c", deletable(dbWith(deletesWithSet))+workload("Deployment", "web", "strategy: {rollingUpdate: {maxSurge: 50%}},"))
 	s.mustApply()
 	s.write(workload("Deployment", "web", ""))
 	warnings := s.mustPlan().Checked.Warnings

@@ -79,7 +79,7 @@ func TestAVolumeClaimOfAKilledUpdateIsDeleted(t *testing.T) {
 			s := r.story("c", settings)
 			s.mustApply()
 			prior := s.prior
-			s.write(settings + "---\n" + volumeClaim)
+			s.write(settings + "---\n" + deletable(volumeClaim))
 			r.wire.refuseAfter(writesTo("persistentvolumeclaims/data"))
 			if s.dies() == nil {
 				t.Fatal("the update was not killed")

@@ -81,7 +81,7 @@ func TestAdviceForAnObjectThatCannotBeDeleted(t *testing.T) {
 func TestAdviceForANamespaceThatOthersUse(t *testing.T) {
 	t.Parallel()
 	const namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-own, annotations: {}}}"
-	s := newRig(t).story("c", settings+namespace)
+	s := newRig(t).story("c", settings+strings.Replace(namespace, "{}", "{"+asksForDeletion+"}", 1))
 	s.mustApply()
 	theirs := s.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs, namespace: NAMESPACE-own}}")[0]
 	s.write(settings)

@@ -87,7 +87,14 @@ func (h *removalHistory) manifest(id, metadata string) string {
 
 // install applies the component. The others act after its last refresh.
 func (h *removalHistory) install() {
-	manifests := ownNamespace
+	// A prune deletes data only on request. That of a Namespace covers the objects in it.
+	onRequest := func(manifest string) string {
+		if h.script.command == byPrune && (manifest == ownNamespace || !h.script.namespace) {
+			return deletable(manifest)
+		}
+		return manifest
+	}
+	manifests := onRequest(ownNamespace)
 	if !h.script.namespace {
 		h.create(ownNamespace)
 		manifests = ""
@@ -96,10 +103,10 @@ func (h *removalHistory) install() {
 		h.component.Namespace += "-own"
 	}
 	for _, id := range []string{ourDatabase, "ServiceAccount/deployer", "Secret/token"} {
-		manifests += h.manifest(id, "")
+		manifests += onRequest(h.manifest(id, ""))
 		h.present = append(h.present, bystander{id: id, fate: isRemoved})
 	}
-	h.write(manifests + strings.Replace(dbWith(h.script.retention), "name: db", "name: db"+inOwn, 1))
+	h.write(manifests + onRequest(strings.Replace(dbWith(h.script.retention), "name: db", "name: db"+inOwn, 1)))
 	h.mustApply()
 	if h.script.retention != "" {
 		h.awaitOwner("NAMESPACE-own/data-db-0")

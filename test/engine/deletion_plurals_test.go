@@ -57,11 +57,11 @@ func (k irregularKind) wantIntact(s *story) {
 
 func TestAnOrphanKeepsItsCRDWhateverItsPlural(t *testing.T) {
 	t.Parallel()
-	otherCRD := schemalessType("Widget", "GROUP") + "\n---\n"
+	otherCRD := deletable(schemalessType("Widget", "GROUP")) + "\n---\n"
 	for _, k := range irregularKinds {
 		t.Run(k.kind+" in a destroy and a prune", func(t *testing.T) {
 			t.Parallel()
-			s := k.unguardedStory(t, k.crd()+otherCRD+k.instance(keptByPolicy)+configMap("x"))
+			s := k.unguardedStory(t, deletable(k.crd())+otherCRD+k.instance(keptByPolicy)+configMap("x"))
 			s.mustApply()
 
 			s.wantError(s.destroy(), "cannot be deleted yet", k.crdID(), k.instanceID())
@@ -159,7 +159,7 @@ func TestAnOrphanKeepsItsCRDFromBeingRecreated(t *testing.T) {
 	for name, instance := range map[string]string{"while it leaves": "", "while it is rendered": k.instance(keptByPolicy)} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := k.unguardedStory(t, k.crd()+k.instance(keptByPolicy))
+			s := k.unguardedStory(t, deletable(k.crd())+k.instance(keptByPolicy))
 			s.mustApply()
 
 			s.write(recreated + instance)
@@ -176,7 +176,7 @@ func TestAnOrphanKeepsItsCRDFromBeingRecreated(t *testing.T) {
 
 	t.Run("but no other instance does", func(t *testing.T) {
 		t.Parallel()
-		s := k.unguardedStory(t, k.crd())
+		s := k.unguardedStory(t, deletable(k.crd()))
 		s.mustApply()
 		s.create(k.instance(""))
 
@@ -200,7 +200,7 @@ func TestARollbackDoesNotRecreateACRDInUse(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := k.unguardedStory(t, k.crd())
+			s := k.unguardedStory(t, deletable(k.crd()))
 			s.component.OnNotReady = component.NotReadyRollsBack
 			s.component.MissingNamespaces = component.DoNotCreateMissingNamespaces
 			s.component.SkipSafeguards = c.skip

@@ -45,9 +45,9 @@ func TestATeardownWaitsForFinalizersBeforeItRefuses(t *testing.T) {
 		remove       func(*story) error
 	}{
 		"a destroy of the CRD":       {gadgetType, ownNamespace, false, destroy},
-		"a prune of the CRD":         {gadgetType, ownNamespace, false, prune},
+		"a prune of the CRD":         {deletable(gadgetType), ownNamespace, false, prune},
 		"a destroy of the Namespace": {ownNamespace, gadgetType, false, destroy},
-		"a prune of the Namespace":   {ownNamespace, gadgetType, false, prune},
+		"a prune of the Namespace":   {deletable(ownNamespace), gadgetType, false, prune},
 		"an additional managed type": {"", ownNamespace + gadgetType, true, destroy},
 	} {
 		t.Run(name, func(t *testing.T) {

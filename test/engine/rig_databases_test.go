@@ -49,13 +49,13 @@ func (c databaseConfig) template(fails bool) string {
 	}
 	switch c.claim {
 	case "listed":
-		claim("files", "")
+		claim("files", asksForDeletion)
 	case "purged":
-		claim("files", "terraform-provider-component/purge-order: '0'")
+		claim("files", asksForDeletion+", terraform-provider-component/purge-order: '0'")
 	}
 	if c.custom != "" {
 		parts = append(parts, fmt.Sprintf("{apiVersion: %s/v1, kind: Database, spec: {image: %d}, metadata: {name: orders, "+
-			"annotations: {terraform-provider-component/update-policy: %s}}}", historyGroup, c.image, c.custom))
+			"annotations: {terraform-provider-component/update-policy: %s, %s}}}", historyGroup, c.image, c.custom, asksForDeletion))
 	}
 	if c.hook != "" {
 		policy := ", helm.sh/hook-delete-policy: 'before-hook-creation,hook-succeeded'"

@@ -60,9 +60,11 @@ func (f *findings) findDeletedWithOwners(ctx context.Context, namedLosses loss.N
 	}
 
 	// An operator may have made its custom resource the owner of the Secret with its password.
+	stillUsed := f.request.Preview.StillUsed()
 	for _, removal := range f.changeSet.Removals {
 		live := f.live[removal.Item.ID]
-		if !removal.Spared || live == nil || loss.IsData(removal.Item.ID.GroupKind()) {
+		isNeeded := removal.Spared || stillUsed[removal.Item.Key] != "" && !removal.Item.OwnedByOthers
+		if !isNeeded || live == nil || loss.IsData(removal.Item.ID.GroupKind()) {
 			continue
 		}
 		if owner := pruned.ownerOf(live, ownerReaderOf(ctx, access), nil); owner != nil {

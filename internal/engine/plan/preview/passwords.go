@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -21,7 +22,8 @@ import (
 // initialises its volume, so the data is useless without it.
 //
 // A plan must name what stays, and cannot search the live Secrets for generated values. So a Secret counts if the user
-// of such data needs it or once did, and if its type allows for a password.
+// of such data needs it or once did, and if its type allows for a password. For a PVC without a user, any Secret in its
+// namespace counts.
 func PasswordsOfData(prior *record.Prior, removals []*record.Removal, lost loss.NamedLosses) map[string]string {
 	s := newPasswordSearch(prior, removals, lost)
 	secrets := s.deletedSecrets(removals)
@@ -36,6 +38,8 @@ type passwordSearch struct {
 	private map[string]record.PrivateItem
 	deleted map[object.ID]bool
 	lost    loss.NamedLosses
+	// mounts returns those of all workloads in the state.
+	mounts func() loss.Mounts
 }
 
 func newPasswordSearch(prior *record.Prior, removals []*record.Removal, lost loss.NamedLosses) passwordSearch {
@@ -48,6 +52,12 @@ func newPasswordSearch(prior *record.Prior, removals []*record.Removal, lost los
 		private: prior.Private.Items(),
 		deleted: deleted,
 		lost:    lost,
+		mounts: sync.OnceValue(func() (all loss.Mounts) {
+			for _, item := range prior.Items() {
+				all = append(all, loss.MountsIn(item.ID, item.Planned)...)
+			}
+			return all
+		}),
 	}
 }
 
@@ -74,9 +84,14 @@ func (s passwordSearch) ofUsers(secrets []record.Item, users []*record.Removal) 
 
 	for _, user := range users {
 		use := s.useOf(user, cmp.Or(s.prior.Objects[user.Item.Key], user.Item.Planned))
+		data := "the volumes of " + user.Item.Key
+		if use.anySecret {
+			data = user.Item.Key
+		}
+
 		for _, secret := range secrets {
 			if use.needs(secret.ID) {
-				reasons[secret.Key] = cmp.Or(reasons[secret.Key], "it may have the password for the volumes of "+user.Item.Key)
+				reasons[secret.Key] = cmp.Or(reasons[secret.Key], "it may have the password for "+data)
 			}
 		}
 	}
@@ -107,16 +122,16 @@ func (s passwordSearch) stays(pvc loss.Data) bool {
 type dataUse struct {
 	// pvcs can have names such as "data-db-*".
 	pvcs []object.ID
-	// secrets are the names of Secrets in the namespace.
+	// secrets are the names of Secrets in the namespace. anySecret means that nothing tells which ones they are.
 	secrets   []string
+	anySecret bool
 	namespace string
 }
 
 func (u dataUse) needs(secret object.ID) bool {
 	// A masked name can be that of any Secret.
-	return secret.Namespace == u.namespace && slices.ContainsFunc(u.secrets, func(name string) bool {
-		return name == secret.Name || diff.IsHidden(name)
-	})
+	isNamed := slices.ContainsFunc(u.secrets, func(name string) bool { return name == secret.Name || diff.IsHidden(name) })
+	return secret.Namespace == u.namespace && (isNamed || u.anySecret)
 }
 
 // useOf returns the data that an object leaves in the cluster. stateJSON is its text before or after the apply.
@@ -124,6 +139,14 @@ func (s passwordSearch) useOf(user *record.Removal, stateJSON string) dataUse {
 	item := user.Item
 	live := SnapshotOf(s.prior, item.Key, item.ID)
 	use := dataUse{namespace: item.ID.Namespace}
+
+	isOwnPVC := item.ID.GroupKind() == object.PVCKind && !item.OwnedByOthers && live.HasData() && !live.Gone
+	if isOwnPVC && s.stays(loss.Data{ID: item.ID}) && !s.mounts().Cover(item.ID) {
+		// Its database belongs to another component, or an operator runs it.
+		use.pvcs = []object.ID{item.ID}
+		use.anySecret = true
+		return use
+	}
 
 	if user.Orphan && live.OwnsPVCs() {
 		for _, pvc := range live.AllPVCs() {

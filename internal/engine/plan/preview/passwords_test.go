@@ -218,6 +218,18 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 	}
 }
 
+func TestAPVCWithoutAUserKeepsAllRemovedSecretsOfItsNamespace(t *testing.T) {
+	p := newPruning(map[string]string{claimKey: "{}", "Secret/other/login": "{}"})
+	if diff := cmp.Diff([]string{passwordKey, "Secret/n/unused"}, p.passwords()); diff != "" {
+		t.Error(diff)
+	}
+
+	p.see(claimKey, loss.DataOwner{Unbound: true})
+	if kept := p.passwords(); len(kept) > 0 {
+		t.Errorf("a PVC without data keeps %s", kept)
+	}
+}
+
 func TestAMaskedNameKeepsAllRemovedSecrets(t *testing.T) {
 	p := newPruning(map[string]string{setKey: strings.Replace(setWithClaim, "login", "(sensitive, 1)", 1)})
 	if diff := cmp.Diff([]string{passwordKey, "Secret/n/unused"}, p.passwords()); diff != "" {

@@ -22,7 +22,7 @@ func TestAccRenderAtApplyKeepsDataThatALookupDrops(t *testing.T) {
 	s := newStory(t, "atapplydata")
 	const claim = "PersistentVolumeClaim/NAMESPACE/data"
 	s.monitoredChart(`{{ if not (lookup "v1" "ConfigMap" .Release.Namespace "external") }}
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+` + disposableClaimManifest("data") + `
 {{ end }}
 ---` + drawnSettings("version", "{{ .Values.v }}"))
 	s.chart("render_at_apply = true", "values = { v = 1 }")

@@ -12,7 +12,7 @@ import (
 func TestAccComponentUnknownValue(t *testing.T) {
 	s := newStory(t, "unknown")
 	s.files(release)
-	s.file("chart/templates/data.yaml", claimManifest("data"))
+	s.file("chart/templates/data.yaml", disposableClaimManifest("data"))
 	s.chart("values = { tag = terraform_data.tag.output, nested = { list = [1, terraform_data.tag.output] } }")
 	s.file("tag.tf", `
 resource "terraform_data" "tag" {
@@ -119,9 +119,10 @@ func TestAccComponentUnknownCluster(t *testing.T) {
 			s.component()
 			s.file("cluster.tf", s.clusterData())
 			s.provider(test.kubernetes)
-			said := s.plan()
+			said := s.plan("-out=saved.tfplan")
 			s.golden(test.golden, warnings(said))
-			s.expectSays(said, `+ "Deployment.apps/NAMESPACE/web" = (known after apply)`, "+ status = (known after apply)")
+			s.expectSays(said, "Deployment.apps/NAMESPACE/web: to add", "+ status = (known after apply)")
+			s.expectSays(s.savedEntries(), "Deployment.apps/NAMESPACE/web: (none) -> (known after apply)")
 			s.apply()
 			s.expectExists("Deployment.apps/NAMESPACE/web")
 

@@ -140,25 +140,14 @@ func TestAccRecipesForTheDaysAfter(t *testing.T) {
 	}
 	s.expectSays(s.plugin(0, "history web"), "shop-1.2.3")
 
-	// The destroy leaves the volume, but not its password.
+	// The destroy leaves the volume and its password, and the next installation uses both.
 	const secret = "Secret/NAMESPACE/db"
-	password := s.field(secret, "data", "password")
-	said := s.destroy()
-	s.expectSays(said, "PersistentVolumeClaim/NAMESPACE/data-db-*", "The volumes outlive "+secret+". If its password was generated")
-	s.expectExists(databaseClaim)
+	password, kept := s.field(secret, "data", "password"), s.uids(databaseClaim, secret)
+	s.expectSays(s.destroy(), "PersistentVolumeClaim/NAMESPACE/data-db-*", secret+" it may have the password for")
 	s.apply()
-	if s.field(secret, "data", "password") == password {
-		t.Error("the password has outlived the destroy, although the warning says otherwise")
-	}
-
-	// With the advised annotation, the next installation has the same password.
-	password = s.field(secret, "data", "password")
-	annotation, value, _ := strings.Cut(s.quoted(said, `\S+/delete-policy=\w+`), "=")
-	s.set(secret, value, "metadata", "annotations", annotation)
-	s.expectOmits(s.destroy(), "The volumes outlive")
-	s.apply()
+	s.expectSame(kept)
 	if s.field(secret, "data", "password") != password {
-		t.Error("the annotation has not kept the password")
+		t.Error("the next installation has another password for the same volume")
 	}
 	s.destroy()
 }

@@ -107,8 +107,8 @@ func TestAccPlanKeepsDataThatALookupDrops(t *testing.T) {
 	const claim = "PersistentVolumeClaim/NAMESPACE/data"
 	s := newStory(t, "lookupdata")
 	s.files(minimalChart)
-	s.file("chart/templates/all.yaml", `{{ if not (lookup "v1" "ConfigMap" .Release.Namespace "external") }}`+claimManifest("data")+
-		"{{ end }}\n---"+drawnSettings("version", "{{ .Values.tag }}"))
+	s.file("chart/templates/all.yaml", `{{ if not (lookup "v1" "ConfigMap" .Release.Namespace "external") }}`+
+		disposableClaimManifest("data")+"{{ end }}\n---"+drawnSettings("version", "{{ .Values.tag }}"))
 	s.chart("render_at_apply = true", "values = { tag = 1 }")
 	s.terraform(0, approved...)
 

@@ -112,7 +112,11 @@ func (s *story) savedEntries() string {
 	type values struct{ Changes map[string]string }
 	type resource struct {
 		Address string
-		Change  struct{ Before, After values }
+		Change  struct {
+			Before, After values
+			// AfterUnknown has true for an unknown attribute, and a map for one with unknown elements.
+			AfterUnknown struct{ Changes json.RawMessage } `json:"after_unknown"`
+		}
 	}
 	var plan struct {
 		Changes []resource `json:"resource_changes"`
@@ -125,11 +129,22 @@ func (s *story) savedEntries() string {
 	if i < 0 {
 		s.Fatal("the saved plan lacks component.web")
 	}
-	before, after := resources[i].Change.Before.Changes, resources[i].Change.After.Changes
+	change := resources[i].Change
+	before, after := change.Before.Changes, map[string]string{}
+	maps.Copy(after, change.After.Changes)
 
-	both := map[string]string{}
+	var unknown map[string]bool
+	if marks := change.AfterUnknown.Changes; marks != nil && json.Unmarshal(marks, &unknown) != nil {
+		s.Fatal("the saved plan does not know the objects of component.web")
+	}
+	for key, isUnknown := range unknown {
+		if isUnknown {
+			after[key] = "(known after apply)"
+		}
+	}
+
+	both := maps.Clone(after)
 	maps.Copy(both, before)
-	maps.Copy(both, after)
 	var lines []string
 	for _, key := range slices.Sorted(maps.Keys(both)) {
 		if before[key] != after[key] {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -173,8 +172,7 @@ func TestAccHelmReleaseOfARepository(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.file("main.tf",
-		regexp.MustCompile(`repository( *)= null`).ReplaceAllString(string(generated), fmt.Sprintf("repository$1= %q", server.URL)))
+	s.file("main.tf", strings.Replace(string(generated), "helm_chart = {", fmt.Sprintf("helm_chart = {\nrepository = %q", server.URL), 1))
 	objects := s.uids("ConfigMap/NAMESPACE/page")
 	// Unlike Terraform 1.11, Terraform 1.16 does not count a repeated warning.
 	neutral := strings.NewReplacer(server.URL, "https://charts.example.com", "(and one more similar warning elsewhere)\n\n", "")

@@ -40,7 +40,7 @@ spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minRe
 	s.scale(scalableID, 3)
 	s.chart()
 	s.terraform(0, "import", "-no-color", "-input=false", "component.web", s.place("helm:NAMESPACE/web"))
-	s.expectSays(s.apply(), `"Widget.GROUP/w"`, "taken over")
+	s.expectSays(s.apply(), "Widget.GROUP/w: to take over")
 	s.expectState(state{Status: "Ready"})
 	s.expectGone("ConfigMap/NAMESPACE/migration")
 	s.expectReplicas(3)

@@ -129,7 +129,8 @@ resource "component" "app" {
 
 	// Another address shows in the plan, with its consequences in both components.
 	s.set("Database.GROUP/NAMESPACE/db", "10.0.0.2", "status", "address")
-	s.expectSays(s.plan(), `.data.host: "10.0.0.1" -> "10.0.0.2"`, `"ConfigMap/NAMESPACE/inside"`, `"ConfigMap/NAMESPACE/settings"`)
+	s.expectSays(s.plan(), `.data.host: "10.0.0.1" -> "10.0.0.2"`,
+		"ConfigMap/NAMESPACE/inside: .data.host", "ConfigMap/NAMESPACE/settings: .data.host")
 	s.apply()
 	if host := s.field("ConfigMap/NAMESPACE/settings", "data", "host"); host != "10.0.0.2" {
 		t.Errorf("the host is %v", host)

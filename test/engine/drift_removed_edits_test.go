@@ -234,7 +234,6 @@ func TestTheReapplyIntervalRemovesOnlyAnnouncedEdits(t *testing.T) {
 			s.write(manifests)
 			s.component.Defaults.ReapplyInterval = time.Nanosecond
 			s.wantNothingToDo()
-			s.unannounced = []string{r.place("ConfigMap/NAMESPACE/plain"), r.place("ConfigMap/NAMESPACE/late")}
 			s.mustApply()
 			s.wantSays(r.podTemplateOfWeb(), "FEATURE")
 
@@ -294,6 +293,20 @@ func TestALostRecordRemovesOnlyAnnouncedEdits(t *testing.T) {
 	s.wantSays(savedText(s.mustPlan()), editsRemoved+": ConfigMap a: data.added")
 	s.mustApply()
 	r.wantFields(map[string]any{"ConfigMap/a data.added": nil})
+}
+
+func TestALostRecordScalesNoStatefulSetDown(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", dbWith(deletesScaled))
+	s.mustApply()
+	// The manifest has no replicas, so a write would bring back the default of one.
+	r.edit(dbSet, `{"spec": {"replicas": 2}}`)
+	r.awaitReplicas(2)
+	r.remove("Secret/component.c")
+
+	s.mustApply()
+	r.wantFields(map[string]any{dbSet + " spec.replicas": int64(2)})
 }
 
 func TestAVariableThatMayStayTheSameLeavesRemovedEditsOpen(t *testing.T) {

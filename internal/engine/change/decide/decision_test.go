@@ -52,6 +52,9 @@ func TestReasonsForAnAction(t *testing.T) {
 		"a write that changes nothing": {
 			reason: (*Change).KeepMatching, before: decision{action: Update}, after: decision{action: Keep, alreadyMatches: true},
 		},
+		"a write after a lost record that destroys data": {
+			reason: (*Change).KeepToProtectData, before: decision{action: Update}, after: decision{action: Keep},
+		},
 		"an object that the apply has created": {
 			reason: (*Change).KeepAlreadyCreated, before: decision{action: Create}, after: decision{action: Keep},
 		},

@@ -61,10 +61,7 @@ func TestAnAutoscaledWorkloadReturnsFromZero(t *testing.T) {
 	s.deploy("", 1)
 
 	s.deploy("replicas: 0,", 0)
-	// The workload is at zero anyway. The reapply interval only gives it the annotation of the stop.
-	s.unannounced = []string{s.place("Deployment.apps/NAMESPACE/web")}
 	s.switchTo(component.StatusStopped)
-	s.unannounced = nil
 	s.write(workload("Deployment", "web", "replicas: 2,") + webAutoscaler)
 	s.switchTo(component.StatusReady)
 	s.wantReplicas(2)

@@ -207,10 +207,6 @@ func (o errandOracle) apply(mishap errandMishap) (isUnchanged bool) {
 		// No plan knows that it has to bring back an object, its replicas or its labels.
 		s.unannounced = []string{key}
 	}
-	if o.chart.work == errandDeletes {
-		// Of a deleted object, the rig cannot tell that only the reapply interval has written it.
-		s.unannounced = []string{key}
-	}
 
 	switch mishap {
 	case killedBeforeErrand:

@@ -163,6 +163,28 @@ func TestAHotfixAroundAHookThatPatchesIsDrift(t *testing.T) {
 	})
 }
 
+func TestAHotfixDuringAHookIsDriftUnlessKubectlHasSetAValue(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ manager, patch string }{
+		"the web page of Argo CD sets a value": {"argocd-server", `{"data": {"gate": "hotfix"}}`},
+		"Helm sets a value":                    {"helm", `{"data": {"gate": "hotfix"}}`},
+		"somebody removes a value":             {"kubectl-edit", `{"data": {"gate": null}}`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newErrandStory(t, errandConfigMap)
+			s.addHook(s.target.hook(afterEachDeployment, "get, patch"), func(hookAccount) error {
+				s.editAs(c.manager, s.target.id, c.patch)
+				return nil
+			})
+			s.use(1)
+			result, err := s.apply()
+			s.must(err)
+			s.wantOmits(text(result.Warnings), keptEditsTitle)
+			s.wantSays(s.plannedDetails(), "target", "gate")
+		})
+	}
+}
+
 func TestAnEditDuringAHookIsKeptOnlyInTheObjectsOfItsRole(t *testing.T) {
 	s := newErrandStory(t, errandSecret)
 	s.addHook(s.target.hook(afterEachDeployment, "get, patch"), func(as hookAccount) error {

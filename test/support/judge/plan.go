@@ -179,7 +179,9 @@ func readResources(text string) (all []block) {
 	var r block
 	var last *attribute
 	for line := range strings.SplitSeq(text[start[1]:], "\n") {
-		if found := headingLine.FindStringSubmatch(line); found != nil {
+		if found := movedLine.FindStringSubmatch(line); found != nil {
+			r = block{address: found[1]}
+		} else if found := headingLine.FindStringSubmatch(line); found != nil {
 			r = block{address: found[1], deposedKey: found[2]}
 		} else if found := resourceLine.FindStringSubmatch(line); found != nil {
 			r.action, r.kind, r.attributes, last = action(strings.TrimSpace(found[1])), found[2], map[string]*attribute{}, nil

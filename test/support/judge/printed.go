@@ -33,7 +33,8 @@ func (d details) says(id ID, phrase string) bool {
 func (a attribute) removedObjects() (ids []ID) {
 	for _, line := range a.lines {
 		if found := removedElement.FindStringSubmatch(line); found != nil {
-			id, _ := ParseID(found[1])
+			key, _, _ := strings.Cut(found[1], ": ") // What the refresh has found can follow.
+			id, _ := ParseID(key)
 			ids = append(ids, id)
 		}
 	}

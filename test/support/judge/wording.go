@@ -7,6 +7,7 @@ var (
 	// decoration matches colours, and the frame of a warning.
 	decoration     = regexp.MustCompile(`(?m)^(\x1b\[[0-9;]*m)*│(\x1b\[[0-9;]*m)* ?|\x1b\[[0-9;]*m`)
 	startOfPlan    = regexp.MustCompile(`(?m)^\w+ will perform the following actions:$`)
+	movedLine      = regexp.MustCompile(`^  # [^(].* has moved to (.+)$`)
 	headingLine    = regexp.MustCompile(`^  # ([^(].*?) (?:\(deposed object (\w+)|will|must|is tainted|has)\b`)
 	resourceLine   = regexp.MustCompile(`^(.{2,3}) resource "(\w+)" "[^"]*" \{$`)
 	attributeLine  = regexp.MustCompile(`^ {6}([-+~ ]) (\w+) += (.*)$`)

@@ -57,7 +57,7 @@ spec:
 	s.destroy()
 }
 
-// Values of other Terraform types that render the same are no change.
+// Values of other Terraform types that render the same only change the state.
 func TestAccComponentValuesOfOtherTypes(t *testing.T) {
 	s := newStory(t, "types")
 	s.files(minimalChart + `
@@ -69,7 +69,9 @@ metadata: {name: settings, annotations: {{ toJson .Values.annotations }}}
 	s.chart(`values = { annotations = tomap({ a = "b" }), list = ["x"] }`)
 	s.apply()
 	s.chart(`values = { annotations = { a = "b" }, list = toset(["x"]) }`)
-	s.expectEmptyPlan()
+	before := s.versions()
+	s.expectOmits(s.apply(), "what_changes", "revision")
+	s.expectVersions("values of other types", before)
 	s.chart(`values = { annotations = { a = "c" }, list = ["x"] }`)
 	s.plan()
 	s.apply()

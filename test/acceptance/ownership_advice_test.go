@@ -32,7 +32,7 @@ func TestAccAdvisedImportOfADamagedState(t *testing.T) {
 		},
 		"The state cannot be upgraded": func(s *story) {
 			// In version 0, sensitive_values was an object.
-			s.replace("terraform.tfstate", `"schema_version": 1`, `"schema_version": 0`)
+			s.replace("terraform.tfstate", `"schema_version": 2`, `"schema_version": 0`)
 			s.replace("terraform.tfstate", `"sensitive_values": null`, `"sensitive_values": "text"`)
 		},
 	} {

@@ -1,7 +1,6 @@
 package acceptance
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 
@@ -164,9 +163,9 @@ func TestAccComponentImportEverything(t *testing.T) {
 		"data": map[string]any{"values": "greeting: hello"}})
 	s.file("main.tf", everything)
 	s.apply()
-	// The overview describes a plan, and the next one drops it.
-	before := regexp.MustCompile(`(?s) *what_changes += <<-EOT\n.*?EOT\n`).
-		ReplaceAllString(s.terraform(0, "state", "show", "-no-color", "component.web"), "")
+	// Like the import, a refresh drops the texts that describe a plan, and sets object_list.
+	s.terraform(0, "refresh", "-no-color", "-input=false")
+	before := s.terraform(0, "state", "show", "-no-color", "component.web")
 	s.removeFile("terraform.tfstate")
 	s.file("import.tf", "import {\n  for_each = { web = \"NAMESPACE/web\" }\n  to       = component.web\n  id       = each.value\n}\n")
 	versions := s.versions()

@@ -35,6 +35,8 @@ type ledgerChart struct {
 	hasNamespace bool
 	// These are appended to the name of the release.
 	server, volume, login string
+	// recreatesSet means that the user has followed the advice of a plan that refuses new volumeClaimTemplates.
+	recreatesSet bool
 	// The zero values are those of a complete chart. With existingLogin, the database reads a Secret of the user.
 	withoutServer, withoutVolume, existingLogin bool
 	targetName, targetNamespace                 string
@@ -72,7 +74,7 @@ func (c ledgerChart) files(group string) source.Files {
 	case c.withoutVolume && c.store == storeOfDeployment:
 		files["templates/server.yaml"] = readingSecret(login, workload("Deployment", server, ""))
 	case c.withoutVolume:
-		files["templates/server.yaml"] = readingSecret(login, workload("StatefulSet", server, ""))
+		files["templates/server.yaml"] = readingSecret(login, c.statefulSet(server, ""))
 	case c.store == storeOfDeployment:
 		files["templates/server.yaml"] = readingSecret(login, mounting(server, volume))
 		files["templates/volume.yaml"] = claim
@@ -81,9 +83,17 @@ func (c ledgerChart) files(group string) source.Files {
 		if c.store == storeOfDeletingSet {
 			spec += " persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Delete},"
 		}
-		files["templates/server.yaml"] = readingSecret(login, workload("StatefulSet", server, spec))
+		files["templates/server.yaml"] = readingSecret(login, c.statefulSet(server, spec))
 	}
 	return files
+}
+
+func (c ledgerChart) statefulSet(name, spec string) string {
+	set := workload("StatefulSet", name, spec)
+	if !c.recreatesSet {
+		return set
+	}
+	return strings.Replace(set, "metadata: {", "metadata: {annotations: {terraform-provider-component/update-policy: recreate-if-immutable}, ", 1)
 }
 
 func (c ledgerChart) loginTemplate(name string) string {
@@ -186,11 +196,13 @@ func drawLedgerPlot(seed uint64) ledgerPlot {
 	for range 1 + dice.IntN(2) {
 		mistake := dice.effectiveMistake(chart)
 		mistake.change(&chart)
+		chart.recreatesSet = chart.withoutVolume || chart.volume != plot.chart.volume
 		run := dice.ledgerRun(mistake.name, chart)
 		run.givesUp = dice.oneIn(2)
 		plot.mistakes = append(plot.mistakes, run)
 	}
 	plot.revert = dice.ledgerRun("the user reverts", plot.chart)
+	plot.revert.chart.recreatesSet = chart.recreatesSet
 	plot.destroysWithoutRecord = dice.oneIn(4)
 	plot.tidies = dice.oneIn(2)
 	return plot

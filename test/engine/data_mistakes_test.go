@@ -16,9 +16,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -214,23 +216,37 @@ func (l *ledgerStory) applyOnce(run ledgerRun) (killed bool) {
 	ctx, cancel := context.WithCancel(l.Context())
 	defer cancel()
 	process := &unluckyProcess{mishap: run.kill, cancel: cancel}
-	state := l.prior
-	result, err := l.execute(context.WithValue(ctx, unluckyKey{}, process), approved)
+	result, err := l.applyPlanned(context.WithValue(ctx, unluckyKey{}, process), approved)
 
 	killed = process.hitAt() != ""
 	if killed {
 		l.note("   the kill is at %s", process.hitAt())
 		// Terraform gets no result, and the Lease expires before the next run.
-		l.prior = state
 		l.removeIfPresent("Lease.coordination.k8s.io/" + l.component.Namespace + "/component.ledger")
 	} else {
 		l.must(err)
 		l.warnings = append(l.warnings, result.Warnings...)
+		l.prior = &record.Prior{State: result.State, Private: stored(l.T, result.Private)}
 	}
 
 	l.operateDatabases()
 	l.wantFirstStorageKept()
 	return killed
+}
+
+// applyPlanned is the provider's apply. Unlike [story.execute], it accepts that a killed apply has already done a part of
+// the plan. approved is nil if neither plan has known the objects.
+func (l *ledgerStory) applyPlanned(ctx context.Context, approved map[string]string) (*apply.Result, error) {
+	l.Helper()
+	options := plan.Options{Apply: true}
+	if approved != nil {
+		options.Approved = l.approvedChanges
+	}
+	planned, err := l.engine.Plan(ctx, l.component, l.prior, options)
+	if err != nil {
+		return nil, err
+	}
+	return l.runApply(ctx, planned, approved)
 }
 
 // configure writes a configuration, and creates the Secret to which it refers.

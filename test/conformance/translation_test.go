@@ -87,7 +87,7 @@ func (tr *translation) step(r recordedStep, row *difference) (step, error) {
 	if row != nil {
 		problems = append(problems, row.change(&s))
 	}
-	return s, errors.Join(append(problems, settled(s, r.Seen))...)
+	return s, errors.Join(append(problems, settled(s, r.Seen, row))...)
 }
 
 // component translates what a step says of one component.
@@ -273,10 +273,12 @@ func (tr *translation) wave(s step, operation, id string) (wave, error) {
 
 // settled finds a component that came to no good end there, and of which nobody
 // says how it ends here.
-func settled(s step, seen recordedEnd) error {
+func settled(s step, seen recordedEnd, row *difference) error {
 	var problems []error
 	for name, state := range seen.Components {
-		if _, handled := s.Expect.Components[name]; handled && !state.finished() && !s.Expect.Components[name].fails() {
+		expected, handled := s.Expect.Components[name]
+		isSaid := expected.fails() || row != nil && row.outcomes[name].Status != ""
+		if handled && !state.finished() && !isSaid {
 			problems = append(problems, fmt.Errorf("component %s is %s, and the differences do not say how it ends here", name, state.State))
 		}
 	}

@@ -303,7 +303,7 @@ func TestAPruneDoesNotWaitForTheClaimThatAFinishedJobHolds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			rest := uploadsClaim + copyJob("data-db-0")
-			s := newRig(t).story("c", set+rest)
+			s := newRig(t).story("c", deletable(set)+rest)
 			s.mustApply()
 			s.awaitOwner("data-db-0")
 			s.write(rest)

@@ -9,7 +9,7 @@ steps:
       manifests: |
         apiVersion: apiextensions.k8s.io/v1
         kind: CustomResourceDefinition
-        metadata: {name: widgets.GROUP}
+        metadata: {name: widgets.GROUP, annotations: {terraform-provider-component/delete-policy: delete}}
         spec:
           group: GROUP
           scope: Namespaced

@@ -1,6 +1,6 @@
 name: type-removed-instance-stays
 about: >-
-  A type or a namespace cannot leave the component while an instance of the type or an object in the namespace stays.
+  A type that asks for its deletion cannot leave the component while an instance of the type stays.
 steps:
 - do: install
   components:
@@ -8,7 +8,7 @@ steps:
       manifests: |
         apiVersion: apiextensions.k8s.io/v1
         kind: CustomResourceDefinition
-        metadata: {name: widgets.GROUP}
+        metadata: {name: widgets.GROUP, annotations: {terraform-provider-component/delete-policy: delete}}
         spec:
           group: GROUP
           scope: Namespaced

@@ -1,7 +1,7 @@
 name: update-recreate-spares-volumes
 about: >-
   The update policy Recreate of a component does not apply to a PersistentVolumeClaim, because its data would be lost.
-  The annotation of the claim itself does.
+  The annotation of the claim itself does, once its delete policy allows that.
 steps:
 - do: a claim and a ConfigMap, update_policy Recreate
   components:
@@ -22,7 +22,7 @@ steps:
       manifests: |
         apiVersion: v1
         kind: PersistentVolumeClaim
-        metadata: {name: disk, labels: {level: "2"}}
+        metadata: {name: disk, labels: {level: "2"}, annotations: {terraform-provider-component/delete-policy: delete}}
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
         ---
         apiVersion: v1

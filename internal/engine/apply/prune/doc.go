@@ -13,8 +13,9 @@
 // replace pods only on request.
 //
 // The apply also asks the pods that descend from the remaining objects. It keeps each ConfigMap, Secret,
-// ServiceAccount and PVC that an unfinished pod names, unless a new pod template names it. If the owners of
-// such a pod cannot be listed, the pod counts. The apply warns, and the entry appears with the next refresh.
+// ServiceAccount and PVC that an unfinished pod names, unless a new pod template names it. An unfinished Job
+// counts like a pod. If the owners of such a pod cannot be listed, the pod counts. The apply warns, and the entry
+// appears with the next refresh.
 //
 // Each refresh asks pods and pod templates again. Without permission to list pods, it considers templates,
 // and workloads with pods of a former revision.

@@ -6,6 +6,8 @@
 //
 // # Which data a plan names
 //
+// An update deletes data only on request; see [Prune]. The rest stays, with the Secrets that may have its password.
+//
 // The plan of a deletion reads the present PVCs, if the cluster answers within 10 seconds. Otherwise, what a
 // plan names depends only on the configuration, the state and the last refresh:
 //

@@ -76,8 +76,8 @@ func TestRenderAtApplyLooksUpAnObjectOfANewKind(t *testing.T) {
 }
 
 func TestRenderAtApplyDestroysOnlyNamedData(t *testing.T) {
-	unnamed := valueOf("x") + "{{ if not " + hasWidgets + " }}\n---\n" + claimNamed("unnamed") + "\n{{ end }}"
-	_, app := widgetsAnd(t, unnamed+"\n---\n"+claimNamed("named"))
+	unnamed := valueOf("x") + "{{ if not " + hasWidgets + " }}\n---\n" + deletable(claimNamed("unnamed")) + "\n{{ end }}"
+	_, app := widgetsAnd(t, unnamed+"\n---\n"+deletable(claimNamed("named")))
 	app.component.RenderAtApply = true
 	app.mustApply()
 	app.writeTemplate(unnamed)

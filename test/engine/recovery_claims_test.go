@@ -52,7 +52,7 @@ func TestARestoredClaimHoldsData(t *testing.T) {
 			s.wantNothingToDo()
 
 			s.write(settings)
-			s.wantSays(s.planWarnings(), "will be deleted with its data", "PersistentVolumeClaim/NAMESPACE/data")
+			s.wantSays(s.planWarnings(), "will stay in the cluster", "PersistentVolumeClaim/NAMESPACE/data   it may contain data")
 			s.wantSays(s.deletionWarnings(), "will be deleted with its data", "PersistentVolumeClaim/NAMESPACE/data")
 			s.deleteUnplanned()
 			s.write(pendingClaim("", "1Gi"))

@@ -86,7 +86,16 @@ func (h *hearing) mayTakeAlong(id ID, claim States) bool {
 		return componentOf(other.Before) != "" && componentOf(other.Before) == componentOf(namespace.Before)
 	}
 	isOwn := slices.ContainsFunc(append(holders, holder{id, claim}), sharesComponent)
-	return isOwn || h.SkipsSafeguards || h.ends(namespaceID, namespace)
+	if isOwn || h.SkipsSafeguards || h.ends(namespaceID, namespace) {
+		return true
+	}
+
+	// An interrupted prune has deleted the StatefulSet, which alone showed whose PVC this is.
+	if len(holders) > 0 || componentOf(claim.Before) != "" || componentOf(namespace.Before) == "" {
+		return false
+	}
+	record, _ := h.recordsOf(componentOf(namespace.Before))
+	return phaseUnfinished.MatchString(record.Phase)
 }
 
 // longestChain ends the search for owners, which can form a cycle.

@@ -2,9 +2,6 @@ package judge
 
 import (
 	"bytes"
-	"compress/gzip"
-	"encoding/base64"
-	"encoding/json"
 	"reflect"
 	"slices"
 	"strings"
@@ -38,7 +35,9 @@ func (h *hearing) losesPassword(id ID, secret States) bool {
 	if componentOf(secret.Before) == "" {
 		return false
 	}
-	formerValues, currentValues := h.generatedBy(componentOf(secret.Before))
+	// The record is the only witness of which values were generated.
+	former, current := h.recordsOf(componentOf(secret.Before))
+	formerValues, currentValues := former.randomTexts(), current.randomTexts()
 
 	for _, password := range slices.Concat(formerValues, currentValues) {
 		// If a manifest only sets another value, the record brings the password back with a revert.
@@ -66,59 +65,6 @@ func hasValue(secret *unstructured.Unstructured, text string) bool {
 		}
 	}
 	return false
-}
-
-// entryOfSecret returns a decoded entry; nil if the Secret or the entry does not exist.
-func entryOfSecret(secret *unstructured.Unstructured, key string) []byte {
-	if secret == nil {
-		return nil
-	}
-	decoded, _ := base64.StdEncoding.DecodeString(textAt(secret, "data", key)) // The API server has validated it.
-	return decoded
-}
-
-// generatedBy returns the random texts in the record of a component, before the apply and now. The record is the only
-// witness of which values were generated, so a lost or damaged one has none.
-func (h *hearing) generatedBy(component string) (before, after []string) {
-	unpack := func(side func(States) *unstructured.Unstructured) []string {
-		id := recordOf(component)
-		record := side(h.read(id))
-		packed := entryOfSecret(record, recordEntry)
-		for name := range strings.FieldsFuncSeq(string(entryOfSecret(record, chunksEntry)), func(c rune) bool { return c == ',' }) {
-			id.Name = name
-			packed = append(packed, entryOfSecret(side(h.read(id)), recordEntry)...)
-		}
-		return randomTextsIn(packed)
-	}
-
-	before = unpack(func(s States) *unstructured.Unstructured { return s.Before })
-	after = unpack(func(s States) *unstructured.Unstructured { return s.After })
-	return before, after
-}
-
-// shortestPassword keeps a short suffix of a name from being found by chance.
-const shortestPassword = 8
-
-func randomTextsIn(packedRecord []byte) (texts []string) {
-	var record struct {
-		Generated map[string]struct {
-			Function string
-			Value    json.RawMessage
-		}
-	}
-	content, err := gzip.NewReader(bytes.NewReader(packedRecord))
-	if err != nil || json.NewDecoder(content).Decode(&record) != nil {
-		return nil
-	}
-
-	for _, generated := range record.Generated {
-		var text string
-		isText := json.Unmarshal(generated.Value, &text) == nil
-		if isText && randomFunction.MatchString(generated.Function) && len(text) >= shortestPassword {
-			texts = append(texts, text)
-		}
-	}
-	return texts
 }
 
 // claimsOpenedBy returns the PVCs with data that stay, and whose server has read a Secret.

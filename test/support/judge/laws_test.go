@@ -224,7 +224,12 @@ func TestNoUpdateDestroysData(t *testing.T) {
 			objects: fates{claimKey: collected(boundSpec), "Namespace/shop": removed(ours(asksToDelete))},
 			broken:  lost,
 		},
-		"with skip_safeguards it does": {
+		"an interrupted prune has deleted its StatefulSet": {objects: fates{
+			claimKey:                    collected(boundSpec),
+			"Namespace/shop":            removed(ours(asksToDelete)),
+			"Secret/shop/component.web": unchanged(packedRecord(t, `{"phase": "Error"}`)),
+		}},
+		"with skip_safeguards, it covers those of others": {
 			plan:    updatingWeb("", "skip_safeguards: true"),
 			objects: fates{claimKey: collected(boundSpec), "Namespace/shop": removed(ours(asksToDelete))},
 		},
@@ -234,9 +239,14 @@ func TestNoUpdateDestroysData(t *testing.T) {
 // recordWith returns the Secret of a record that has the result of one function.
 func recordWith(t *testing.T, function, value string) string {
 	t.Helper()
+	return packedRecord(t, fmt.Sprintf(`{"generated": {"a": {"Function": %q, "Value": %q}}}`, function, value))
+}
+
+func packedRecord(t *testing.T, content string) string {
+	t.Helper()
 	var packed bytes.Buffer
 	writer := gzip.NewWriter(&packed)
-	if _, err := fmt.Fprintf(writer, `{"generated": {"a": {"Function": %q, "Value": %q}}}`, function, value); err != nil {
+	if _, err := writer.Write([]byte(content)); err != nil {
 		t.Fatal(err)
 	}
 	if err := writer.Close(); err != nil {

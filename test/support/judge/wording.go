@@ -257,6 +257,8 @@ const (
 var (
 	// entryUnwanted is for an object with the reconcile policy "absent", also if the refresh has found it.
 	entryUnwanted = regexp.MustCompile(`^(kept absent|present)\b`)
+	// phaseUnfinished matches the phase in the record after an apply that has failed or was killed.
+	phaseUnfinished = regexp.MustCompile(`^(Processing|Error)$`)
 	// randomFunction matches the functions of templates whose result can be a password.
 	randomFunction = regexp.MustCompile(`^(rand|uuid)`)
 	// markOfTool matches the labels and annotations in which the provider, kubectl and Kubernetes keep their books.

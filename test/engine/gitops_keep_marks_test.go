@@ -76,7 +76,9 @@ func TestOurOwnAnnotationsBeatAKeepMark(t *testing.T) {
 	t.Parallel()
 	const ours = keptByFlux + ", terraform-provider-component/"
 	s := newRig(t).story("c", settings)
-	s.create(annotatedMap("dns", keptByFlux, "theirs") + annotatedMap("absent", keptByFlux, "v"))
+	s.create(annotatedMap("dns", keptByFlux, "theirs"))
+	// A mark that somebody has set by hand would still protect the object.
+	s.rig.apply("kustomize-controller", annotatedMap("absent", keptByFlux, "v"))
 	s.write(annotatedMap("deleted", ours+"delete-policy: delete", "v") + annotatedMap("purged", ours+"purge-order: '0'", "v") +
 		annotatedMap("unmarked", keptByFlux, "v") + configPatch("", "k: ours"))
 	s.mustApply()

@@ -21,7 +21,7 @@ func TestAFormerHookGoesOnlyWithADeletedNamespace(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := newRig(t)
-			app := r.chartStory("app", namespace+rest)
+			app := r.chartStory("app", deletable(namespace)+rest)
 			app.mustApply()
 			spaces := r.story("spaces", namespace)
 			spaces.component.Defaults.Adoption = component.AdoptAlways

@@ -158,7 +158,7 @@ func TestWhatConsulsHookHasCreatedDoesNotBlockItsCRD(t *testing.T) {
 
 	t.Run("another component with the CRD names it", func(t *testing.T) {
 		r := newRig(t)
-		crds := r.story("crds", configMap("own")+"\n---\n"+definition)
+		crds := r.story("crds", configMap("own")+"\n---\n"+deletable(definition))
 		crds.mustApply()
 		chart := r.chartStory("c", addingHook(r))
 		chart.mustApply()

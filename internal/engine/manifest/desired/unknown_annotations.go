@@ -9,9 +9,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// unknownAnnotations returns an error for each annotation with our prefix and an unknown name, because a misspelt
+// unknownAnnotations returns an error for each annotation of ours with a misspelt name or prefix, because such a
 // delete policy would protect nothing. One with the prefix of component-operator may have a meaning there, and only
 // gets a note.
 //
@@ -21,7 +23,8 @@ func unknownAnnotations(c component.Component, output *spec.Output, prefix strin
 	// A hook has a manifest for each of its events.
 	seen := map[string]bool{}
 	for _, manifest := range slices.Concat(output.All(), output.Tests) {
-		for _, key := range component.UnknownAnnotations(manifest.Object.GetAnnotations(), prefix) {
+		annotations := manifest.Object.GetAnnotations()
+		for _, key := range append(component.UnknownAnnotations(annotations, prefix), withMisspeltPrefix(annotations, prefix)...) {
 			id := placedID(c, manifest)
 			note := fmt.Sprintf("%s: the annotation %s is unknown and has no effect", id, key)
 			switch {
@@ -34,11 +37,32 @@ func unknownAnnotations(c component.Component, output *spec.Output, prefix strin
 					Origin: manifest.Origin,
 					Title:  "Invalid annotation",
 					Err:    fmt.Errorf("the annotation %s is unknown", key),
-					Advice: "Correct its name, or remove it. The names are " + component.AnnotationNames() + ".",
+					Advice: "Correct it, or remove it. The prefix is " + prefix + ", and the names are " +
+						strings.Join(component.AnnotationNames(), ", ") + ".",
 				})
 			}
 			seen[note] = true
 		}
 	}
 	return notes, problems
+}
+
+// prefixTypos is how many letters a misspelt prefix may differ in. It allows for an ending such as ".dev".
+const prefixTypos = 4
+
+// withMisspeltPrefix returns the sorted keys that have one of our names, and almost the default prefix. A prefix of the
+// user's own can be just as close to that of another team.
+func withMisspeltPrefix(annotations map[string]string, prefix string) (keys []string) {
+	if prefix != session.DefaultAnnotationPrefix {
+		return nil
+	}
+
+	for key := range annotations {
+		written, name, _ := strings.Cut(key, "/")
+		if written != prefix && slices.Contains(component.AnnotationNames(), name) && phrase.EditDistance(written, prefix) <= prefixTypos {
+			keys = append(keys, key)
+		}
+	}
+	slices.Sort(keys)
+	return keys
 }

@@ -53,3 +53,25 @@ func TestUnknownAnnotationsOfOthersAreNoError(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestWhichPrefixesCountAsMisspelt(t *testing.T) {
+	for key, isRefused := range map[string]bool{
+		"terraform-provider-componet/delete-policy":      true,
+		"terraform-provider-component.io/delete-policy":  true,
+		"terraform-provider-components/apply-order":      true,
+		"terraform-provider-component.dev/delete-policy": true,
+		"terraform-provider-component.io/team":           false,
+		"terraform-provider-kubernetes/delete-policy":    false,
+		"example.org/delete-policy":                      false,
+	} {
+		_, err := renderAnnotated(t, key+": orphan")
+		if got := err != nil && strings.Contains(err.Error(), "the annotation "+key+" is unknown"); got != isRefused {
+			t.Errorf("%s: got %v", key, err)
+		}
+	}
+
+	ofOtherTeam := map[string]string{"team-b.example/delete-policy": "orphan"}
+	if keys := withMisspeltPrefix(ofOtherTeam, "team-a.example"); keys != nil {
+		t.Errorf("the prefix of another team counts as misspelt: %v", keys)
+	}
+}

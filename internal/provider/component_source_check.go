@@ -77,19 +77,21 @@ func adviceOnKey(at path.Path, source types.Object) string {
 	return list
 }
 
-// placesOfKey says where a key would be valid, such as "in source.git" or "beside source". It leaves out the kinds of
-// source that the user has not set.
+// placesOfKey says where a key would be valid, such as "in source.git" or "beside source". If the user has set a kind
+// of source, it leaves out the others.
 func placesOfKey(name string, source types.Object) (places []string) {
 	kinds := SourceKeys().Attributes
 	if kinds[name] != nil {
 		places = append(places, "directly in source")
 	}
 
-	given := source.Attributes()
-	for _, kind := range slices.Sorted(maps.Keys(given)) {
-		if !given[kind].IsNull() {
-			places = append(places, placesBelow("source."+kind, kinds[kind], name)...)
-		}
+	candidates := source.Attributes()
+	maps.DeleteFunc(candidates, func(_ string, kind attr.Value) bool { return kind.IsNull() })
+	if len(candidates) == 0 {
+		candidates = source.Attributes()
+	}
+	for _, kind := range slices.Sorted(maps.Keys(candidates)) {
+		places = append(places, placesBelow("source."+kind, kinds[kind], name)...)
 	}
 
 	if slices.Contains(component.Arguments, name) {

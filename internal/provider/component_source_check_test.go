@@ -211,6 +211,8 @@ func TestAdviceOnAnUnknownKey(t *testing.T) {
 		"Did you mean name? It is what helm_release calls chart.": sourceWith("helm_chart.chart", "web"),
 		"Did you mean skip_crds? Set it beside source.":           sourceWith("helm_chart.skip_crd", "true"),
 		"Set name in source.helm_chart, or beside source.":        {"name": "web", "helm_chart": attributes{}, "flux": nil},
+		"Set path in source.helm_chart, or beside source.":        {"path": "./chart"},
+		"Set path beside source. The keys":                        {"path": "web", "directory": "."},
 		"source.git.ref: The keys of source.git are: branch,":     sourceWith("git.ref", "main"),
 		`Invalid source.files["a.yaml"]: The value must be a string.`: {
 			"files": attributes{"a.yaml": attributes{"kind": misplacedSecret}},

@@ -10,11 +10,25 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // removeOwnerReferences keeps Kubernetes from deleting objects together with the owners that the prune deletes. It comes
 // right before the prune, so that a controller has little time to set the references again.
-func (r *runner) removeOwnerReferences(ctx context.Context) error {
+//
+// announce saves the record before the first write of an object that leaves the component.
+func (r *runner) removeOwnerReferences(ctx context.Context, announce func(context.Context, []*record.Removal) error) error {
+	leaving, _ := split(r.plan.Checked.Removals, func(removal *record.Removal) bool {
+		return slices.ContainsFunc(r.plan.Checked.OutliveOwners, func(live *unstructured.Unstructured) bool {
+			return object.IDOf(live) == removal.Item.ID
+		})
+	})
+	if len(leaving) > 0 {
+		if err := announce(ctx, leaving); err != nil {
+			return err
+		}
+	}
+
 	for _, planned := range r.plan.Checked.OutliveOwners {
 		err := r.budget.RetryOutage(ctx, func() error {
 			for attempt := 1; ; attempt++ {

@@ -146,7 +146,7 @@ type thing struct {
 	owner string
 	// before: the object existed before its owner got it.
 	before bool
-	// released: a create has found the claim in the record, and left it to the next component that wants it.
+	// released: the claim has left its component in an apply, which has left it to the next component that wants it.
 	released bool
 }
 
@@ -513,9 +513,7 @@ func (h *history) apply(i *intent, approved map[string]string, run []*intent) bo
 		i.prior = &record.Prior{State: result.State, Private: stored(h.T, result.Private)}
 	}
 	goes := h.leaving(i, run)
-	if before == nil {
-		h.releaseClaims(i, goes)
-	}
+	h.releaseClaims(i, goes)
 	stayed := slices.Contains(slices.Collect(maps.Values(i.inventory)), true)
 	for _, id := range i.wants {
 		i.inventory[id] = i.orphan
@@ -558,7 +556,7 @@ func (h *history) leaving(i *intent, run []*intent) map[string]bool {
 	return goes
 }
 
-// releaseClaims takes the claims out of what a create deletes, because its plan names no data.
+// releaseClaims takes the claims out of what an apply deletes, because none of them asks for its deletion.
 func (h *history) releaseClaims(i *intent, goes map[string]bool) {
 	for id, thing := range h.things {
 		if isClaim(id) && thing.owner == i.component.Name && !thing.before && !slices.Contains(i.wants, id) {

@@ -130,9 +130,12 @@ func (s *story) testModuleOfTheGuide() {
 	s.replace(file, "~/.kube/config", "KUBECONFIG")
 	s.replace(file, "kind-kind", config.CurrentContext)
 	s.replace(file, "shop-test", "NAMESPACE-test")
-	s.expectSays(s.terraform(0, "-chdir=modules/shop", "test", "-no-color", "-test-directory=cluster-tests"), "2 passed, 0 failed")
 
-	s.expectExists("Namespace/NAMESPACE-test")
-	s.expectGone("Deployment.apps/NAMESPACE-test/shop", "Service/NAMESPACE-test/shop", "Secret/NAMESPACE-test/login",
-		"Secret/NAMESPACE-test/component.shop")
+	// The second run finds what the first one has left.
+	for range 2 {
+		s.expectSays(s.terraform(0, "-chdir=modules/shop", "test", "-no-color", "-test-directory=cluster-tests"), "2 passed, 0 failed")
+		s.expectExists("Namespace/NAMESPACE-test")
+		s.expectGone("Deployment.apps/NAMESPACE-test/shop", "Service/NAMESPACE-test/shop", "Secret/NAMESPACE-test/login",
+			"Secret/NAMESPACE-test/component.shop")
+	}
 }

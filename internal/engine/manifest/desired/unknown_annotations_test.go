@@ -56,7 +56,7 @@ func TestUnknownAnnotationsOfOthersAreNoError(t *testing.T) {
 
 func TestWhichPrefixesCountAsMisspelt(t *testing.T) {
 	for key, isRefused := range map[string]bool{
-		"terraform-provider-componet/delete-policy":      true,
+		"terraform-provder-component/delete-policy":      true,
 		"terraform-provider-component.io/delete-policy":  true,
 		"terraform-provider-components/apply-order":      true,
 		"terraform-provider-component.dev/delete-policy": true,

@@ -99,6 +99,7 @@ func (p *planPromise) expectLawful(dir string, output judge.Output, watches map[
 		p.data.Error(err)
 		return
 	}
+	consent = consent.WithWriteOnlyFields(output.Plan)
 
 	for kubeconfig, watch := range watches {
 		if broken := judge.BrokenLaws(consent, watch, p.data.lostAt(site{dir, kubeconfig})); len(broken) > 0 {

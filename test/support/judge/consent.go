@@ -81,6 +81,15 @@ func ConsentOf(saved string) (Consent, error) {
 	return consent, nil
 }
 
+// WithWriteOnlyFields also accepts the objects that a printed plan lists for their fields from values_wo. Such a value
+// can differ between Terraform's two plans, so no planned value may depend on it. Names must not be nil.
+func (c Consent) WithWriteOnlyFields(printed string) Consent {
+	warned := readWarnings(decoration.ReplaceAllString(printed, "")).titled(titleWriteOnly)
+	names := c.Names
+	c.Names = func(id ID, object States, path string) bool { return names(id, object, path) || warned.list(id) }
+	return c
+}
+
 // resourceChange is a resource of any type in a saved plan.
 type resourceChange struct {
 	Address, Type string

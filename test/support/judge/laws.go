@@ -24,7 +24,8 @@ type History interface {
 //   - No generated password is lost while its volume exists.
 //   - No request changes a value of an object that the saved plan does not name.
 //
-// No warning excuses a breach. lost are the PVCs and volumes that the apply has cost, also through a controller.
+// A warning excuses no breach, except with [Consent.WithWriteOnlyFields].
+// lost are the PVCs and volumes that the apply has cost, also through a controller.
 func BrokenLaws(consent Consent, history History, lost []testcluster.Loss) []string {
 	h := &hearing{Consent: consent, history: history}
 	for _, loss := range lost {

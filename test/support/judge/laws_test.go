@@ -382,3 +382,18 @@ func TestValuesChangeOnlyInNamedObjects(t *testing.T) {
 		"a PVC grows unannounced": {plan: silent, objects: growing, broken: claimKey + " .spec.resources.requests.storage"},
 	})
 }
+
+func TestOnlyTheWarningAboutWriteOnlyFieldsNamesAnObject(t *testing.T) {
+	const warning = "Warning: 1 object of component shop/web %s\n\n %s   .data.url\n"
+	id := ID{Kind: "Secret", Namespace: "shop", Name: "access"}
+	for printed, want := range map[string]bool{
+		fmt.Sprintf(warning, "has changes that the plan cannot show", id):                  true,
+		fmt.Sprintf(warning, "has changes that the plan cannot show", "Secret/shop/other"): false,
+		fmt.Sprintf(warning, "was modified outside Terraform", id):                         false,
+	} {
+		consent := Consent{Names: NamesOnly(nil)}.WithWriteOnlyFields(printed)
+		if got := consent.Names(id, States{}, ".data.url"); got != want {
+			t.Errorf("got %t for:\n%s", got, printed)
+		}
+	}
+}

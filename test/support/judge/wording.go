@@ -259,6 +259,8 @@ var (
 	entryUnwanted = regexp.MustCompile(`^(kept absent|present)\b`)
 	// phaseUnfinished matches the phase in the record after an apply that has failed or was killed.
 	phaseUnfinished = regexp.MustCompile(`^(Processing|Error)$`)
+	// titleWriteOnly is for the warning about fields that derive from values_wo.
+	titleWriteOnly = regexp.MustCompile(`changes that the plan cannot show$`)
 	// randomFunction matches the functions of templates whose result can be a password.
 	randomFunction = regexp.MustCompile(`^(rand|uuid)`)
 	// markOfTool matches the labels and annotations in which the provider, kubectl and Kubernetes keep their books.

@@ -8,21 +8,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-// afterNewerOwner returns a component that shares a CRD whose owner is gone.
-func afterNewerOwner(t *testing.T, newer, older string) *story {
-	t.Helper()
-	r := newRig(t)
-	owner := r.story("a", newer)
-	s := r.story("b", older)
-	r.leaves(r.parse(strings.Replace(toolType, "MORE", "", 1))[0])
-	owner.mustApply()
-	s.unannounced = []string{r.place(sharedDefinition)}
-	s.mustApply()
-	owner.mustDestroy()
-	s.anotherRun()
-	return s
-}
-
 func TestAnUnrelatedUpdateDoesNotDowngradeASharedDefinition(t *testing.T) {
 	t.Parallel()
 	s := afterNewerOwner(t, tools(", tls: {type: boolean}", "a"), tools("", "b"))

@@ -9,24 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
-const (
-	asksForDeletion = "terraform-provider-component/delete-policy: delete"
-	howToCleanUp    = "delete it with kubectl delete"
-)
-
-// deletable gives the first object of some manifests the annotation delete-policy: delete. It must have no other.
-func deletable(manifests string) string {
-	return strings.Replace(manifests, "metadata: {", "metadata: {annotations: {"+asksForDeletion+"}, ", 1)
-}
-
-// wantReleased checks that an object is not about to be deleted, and has the annotation by which the story's component
-// takes it back.
-func (s *story) wantReleased(id string) {
-	s.Helper()
-	live := s.mustLive(id)
-	s.compare(true, live.GetDeletionTimestamp() == nil)
-	s.wantSays(live.GetAnnotations()[s.engine.Access().OwnerLabels().Owner()], "released by ", "NAMESPACE/"+s.component.Name)
-}
+const howToCleanUp = "delete it with kubectl delete"
 
 func TestAnUpdateLeavesDataForTheRevert(t *testing.T) {
 	t.Parallel()

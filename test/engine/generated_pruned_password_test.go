@@ -14,9 +14,6 @@ const strictLogin = `
 {{- if and .Release.IsUpgrade (not $live) }}{{ fail "the password is missing" }}{{ end }}
 {apiVersion: v1, kind: Secret, metadata: {name: login}, data: {password: "{{ dig "data" "password" (randAlphaNum 16 | b64enc) $live }}"}}`
 
-// readingLogin lets the pods of a [workload] read the Secret of [strictLogin].
-func readingLogin(manifest string) string { return readingSecret("login", manifest) }
-
 func TestAPruneKeepsThePasswordOfAVolumeForTheRevert(t *testing.T) {
 	t.Parallel()
 	keptClaim := "\n---\n" + claimWith("annotations: {helm.sh/resource-policy: keep}")

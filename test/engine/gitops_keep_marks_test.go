@@ -13,16 +13,6 @@ const (
 	keptByArgoCD = "argocd.argoproj.io/sync-options: Prune=false"
 )
 
-func (r *rig) wantExisting(exists bool, ids ...string) {
-	r.Helper()
-	for _, id := range ids {
-		live := r.live(id)
-		if got := live != nil && live.GetDeletionTimestamp() == nil; got != exists {
-			r.Errorf("%s exists: %t, want %t", id, got, exists)
-		}
-	}
-}
-
 func TestWhatOtherToolsKeepStays(t *testing.T) {
 	t.Parallel()
 	for name, metadata := range map[string]string{

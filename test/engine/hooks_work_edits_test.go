@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
@@ -250,4 +251,28 @@ func TestOnlyAHookWithRightsOnTheChartsObjectsCostsRequests(t *testing.T) {
 			t.Errorf("a hook that may %s causes %d reads, and one without rights %d", verbs, got, withoutRights)
 		}
 	}
+}
+
+// kube-webhook-certgen closes a webhook that its chart renders open.
+func TestTheWorkOfAHooksProgramOutlastsTheReapplyInterval(t *testing.T) {
+	s := newErrandStory(t, errandConfigMap)
+	s.component.Defaults.ReapplyInterval = time.Nanosecond
+	const program = "kube-webhook-certgen"
+	s.addHook(s.target.hook(afterEachDeployment, "get, update"), func(hookAccount) error {
+		s.editAs(program, s.target.id, `{"data": {"gate": "closed"}}`)
+		return nil
+	})
+	s.deploy(1)
+
+	s.spare(unnoticed, s.target.id)
+	s.edit("ConfigMap/main", `{"data": {"version": "edited"}}`)
+	s.mustApply()
+	s.wantClosed(true)
+
+	// Outside of an apply, the same program causes drift.
+	s.involve(s.target.id)
+	s.editAs(program, s.target.id, `{"data": {"gate": "ajar"}}`)
+	s.wantSays(s.plannedDetails(), "ajar")
+	s.mustApply()
+	s.wantFields(map[string]any{s.target.id + " data.gate": "open"})
 }

@@ -264,3 +264,6 @@ func vendorToken(name string) string {
 func readingSecret(name, manifest string) string {
 	return strings.Replace(manifest, "name: x,", "name: x, envFrom: [{secretRef: {name: "+name+"}}],", 1)
 }
+
+// readingLogin lets the pods of a [workload] read the Secret "login".
+func readingLogin(manifest string) string { return readingSecret("login", manifest) }

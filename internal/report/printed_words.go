@@ -58,7 +58,7 @@ func (p plan) printedTexts() printedTexts {
 	}
 
 	for _, r := range p.Resources {
-		if r.Type == "component" && !r.isSensitive("changes") {
+		if r.Type == "component" && !r.isSensitive() {
 			add(r.Change.Before, r.Change.BeforeSensitive)
 			add(r.Change.After, r.Change.AfterSensitive)
 		} else if r.Type == "component" {

@@ -51,7 +51,7 @@ resource "component" "c" {
 	said := s.plan()
 	for i := range repetitions {
 		for _, id := range []string{"Gadget%d.GROUP/NAMESPACE/g", "CustomResourceDefinition.apiextensions.k8s.io/gadget%ds.GROUP"} {
-			if id := s.place(fmt.Sprintf(id, i)); !strings.Contains(said, `+ "`+id+`"`) {
+			if id := s.place(fmt.Sprintf(id, i)); !strings.Contains(said, id+": to add") {
 				t.Errorf("the plan does not show %s", id)
 			}
 		}

@@ -45,7 +45,9 @@ func TestAccPasswordBesideUnknown(t *testing.T) {
 		`set_sensitive = [{ name = "password", value = local.password }, { name = "host", value = terraform_data.db.id }]`,
 	} {
 		s.component(input)
-		if said := s.plan(); strings.Contains(said, password) || !strings.Contains(said, "/login") {
+		said := s.plan()
+		namesObject := strings.Contains(said, "/login") || strings.Contains(said, "ConfigMap login: data.args")
+		if strings.Contains(said, password) || !namesObject {
 			t.Errorf("with %s, want a plan that names the object and hides the password:\n%s", input, said)
 		}
 	}

@@ -152,7 +152,7 @@ resource "component" "web" {
 	s.apply()
 	said := s.terraform(changes, "plan", "-no-color", "-input=false", "-detailed-exitcode", "-var=n=2")
 	s.expectSays(said, `ConfigMap/NAMESPACE/c-0007: .data.n: "1" -> "2"`, `ConfigMap/NAMESPACE/c-0700: .data.n: "1" -> "2"`,
-		"# (998 unchanged elements hidden)")
+		"# (998 unchanged attributes hidden)")
 	if lines := strings.Count(said, "\n"); lines >= 80 {
 		t.Errorf("the plan prints %d lines:\n%s", lines, said)
 	}

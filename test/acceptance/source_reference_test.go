@@ -102,10 +102,12 @@ func TestAccUnsigned(t *testing.T) {
 	}
 	s.apply()
 
-	// Terraform drops what it does not know in a source, so a typo must not switch the check off.
+	// Neither a typo nor an omission switches the check off.
 	s.replace("main.tf", "verify =", "verfiy =")
+	s.expectSays(s.refused(), "Unknown key source.oci.verfiy")
+	s.replace("main.tf", "verfiy =", "# verify =")
 	s.expectSays(s.refused(), "the provider requires signatures for this registry")
-	s.replace("main.tf", "verfiy =", "verify =")
+	s.replace("main.tf", "# verify =", "verify =")
 
 	// An import has the key again.
 	s.removeFile("terraform.tfstate")

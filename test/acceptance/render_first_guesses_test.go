@@ -35,12 +35,17 @@ func TestAccAdviceForFirstGuesses(t *testing.T) {
 		}
 	}
 
-	// Each guess gets a warning, and has no effect.
+	// Each misplaced key is an error.
 	s.file("main.tf", webComponent(source, ownFile))
+	refusal := problems(s.refused())
+	for _, key := range []string{"skip_hooks", "values_files", "set"} {
+		s.expectSays(refusal, "Unknown key source.helm_chart."+key, "Set "+key+" beside source")
+	}
+
+	// A file beside the configuration gets a warning, and has no effect.
+	s.chart(ownFile)
 	said := s.apply()
-	s.expectSays(said, ignored, "source.helm_chart.skip_hooks has no effect", "Set `skip_hooks` beside `source`",
-		"source.helm_chart.values_files has no effect", "Set `values_files` beside `source`",
-		"source.helm_chart.set has no effect", "Set `set` beside `source`")
+	s.expectSays(said, ignored)
 	expectTag("1.0")
 	s.expectExists("ConfigMap/NAMESPACE/hook")
 

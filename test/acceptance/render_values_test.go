@@ -165,9 +165,8 @@ tag: "3"
 	// What a chart takes in as content has changed.
 	s.file("chart/file.txt", "one\r\ntwo\r\n")
 	said := s.plan()
-	if !strings.Contains(said, `~ "ConfigMap/`+s.namespace+`/content"`) || strings.Contains(said, `~ "ConfigMap/`+s.namespace+`/chart"`) {
-		t.Errorf("the plan is not that of the content:\n%s", said)
-	}
+	s.expectDetails(said, "ConfigMap/NAMESPACE/content: .data.file: only white space at the ends of lines differs")
+	s.expectSays(said, "Overview: 1 to update")
 	s.apply()
 }
 

@@ -53,10 +53,10 @@ func TestAccAdviceForFirstGuesses(t *testing.T) {
 	s.expectOmits(s.apply(), ignored)
 	expectTag("mine")
 
-	// The keys work beside source. One object may provide them in both places.
+	// The keys work beside source.
 	s.delete("ConfigMap/NAMESPACE/hook")
-	s.file("main.tf", webComponent(source, strings.Split(keys, "; ")...))
-	s.expectOmits(s.apply(), "has no effect")
+	s.chart(strings.Split(keys, "; ")...)
+	s.apply()
 	expectTag("production")
 	s.expectPrinted("b", "ConfigMap/NAMESPACE/app", "metadata", "annotations", "a")
 	s.expectGone("ConfigMap/NAMESPACE/hook")

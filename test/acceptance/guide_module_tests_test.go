@@ -109,6 +109,7 @@ func TestAccMoveToAnAliasInATest(t *testing.T) {
 
 	t.Run("the wrong order fails", func(t *testing.T) {
 		s := withAliasUnderTest(t, move)
+		s.replace("main.tf", claimManifest("data"), disposableClaimManifest("data"))
 		s.replace("main.tf", "depends_on = [component.b]", "")
 		s.replace("main.tf", "provider        = component.second", "provider = component.second\n  depends_on = [component.a]")
 		s.expectSays(s.terraform(failure, "test", "-no-color"), "Error: Moved object would be deleted")

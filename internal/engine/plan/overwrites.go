@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // Overwrites are the existing objects that an apply may only adopt if the approved plan has named them.
@@ -35,4 +36,10 @@ func (p *Plan) Overwrites() Overwrites {
 	slices.Sort(found.Certain)
 	slices.Sort(found.Possible)
 	return found
+}
+
+// AdoptsAlways reports whether the user has agreed to each adoption in advance, so that no plan has [Overwrites].
+func (p *Plan) AdoptsAlways() bool {
+	needsConsent := func(change *decide.Change) bool { return change.Policies.Adoption != component.AdoptAlways }
+	return p.Preview.Component.Defaults.Adoption == component.AdoptAlways && !slices.ContainsFunc(p.Checked.Changes, needsConsent)
 }

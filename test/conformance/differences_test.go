@@ -152,14 +152,14 @@ var differences = []difference{
 		why:  "an update deletes no data unasked, so the namespace stays in the cluster; component-operator refuses because of its content",
 		outcomes: outcomeOf("c", outcome{
 			Status: "Ready", Warnings: []string{"will stay in the cluster", "Namespace/NAMESPACE-own"},
-			Inventory: map[string]string{"ConfigMap/x": "Ready"},
+			Inventory: map[string]string{"ConfigMap/NAMESPACE-own/x": "Ready"},
 		}),
-		objects: map[string]objectState{"Namespace/NAMESPACE-own": {Owner: "none"}},
+		objects: map[string]objectState{"Namespace/NAMESPACE-own": {Owner: "released by c"}},
 	},
 	{
 		step: stepID{"namespace-own", 3}, why: "the namespace has left the component, so only its content is deleted",
 		objects: map[string]objectState{
-			"Namespace/NAMESPACE-own": {Owner: "none", UID: "same"}, "ConfigMap/NAMESPACE-own/x": {Gone: true},
+			"Namespace/NAMESPACE-own": {Owner: "released by c", UID: "same"}, "ConfigMap/NAMESPACE-own/x": {Gone: true},
 		},
 	},
 	{

@@ -236,5 +236,10 @@ func ownerOf(obj *unstructured.Unstructured) string {
 	if id == "" {
 		return "none"
 	}
-	return id[strings.LastIndex(id, "/")+1:]
+
+	name := id[strings.LastIndex(id, "/")+1:]
+	if strings.HasPrefix(id, "released by ") {
+		return "released by " + name
+	}
+	return name
 }

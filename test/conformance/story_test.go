@@ -114,7 +114,7 @@ func (o outcome) fails() bool { return o.Error != nil || o.Refused != nil }
 // not looked at, except Terminating.
 type objectState struct {
 	Gone bool `json:"gone,omitempty"`
-	// Owner is the name of a component, or "none".
+	// Owner is the name of a component, "released by" and such a name, or "none".
 	Owner string `json:"owner,omitempty"`
 	// UID is "same" or "new", compared with the step before.
 	UID string `json:"uid,omitempty"`

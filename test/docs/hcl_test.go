@@ -38,7 +38,7 @@ func TestHCLProblems(t *testing.T) {
 		"references":              {resource(`values = [local.a, module.a.b, aws_vpc.a.id, component.b["c"].status, file("a")]`), ""},
 		"a misspelt argument":     {resource("depends_on = [\nmodule.a,\n]\nvaleus = {}"), `:9: Unsupported argument`},
 		"a misspelt block":        {resource("timeouts {\ncrate = \"1m\"\n}"), `:7: Unsupported argument`},
-		"a misspelt nested key":   {source(`{ git = { url = "https://example.com/a", tga = "v1" } }`), `:5: the key "tga"`},
+		"a misspelt nested key":   {source(`{ git = { url = "https://example.com/a", tga = "v1" } }`), ":2: Unknown key source.git.tga"},
 		"a misspelt key in lists": {resource(`set = [{ name = "a", value = "b", typ = "string" }]`), `:6: the key "typ"`},
 		"a misspelt key in maps":  {resource(`export = { a = { objetc = "b" } }`), `:6: the key "objetc"`},
 		"an invalid value":        {resource(`delete_policy = "Keep"`), ":6: "},

@@ -81,6 +81,16 @@ func (r stepResult) withoutHookObjects() stepResult {
 	return r
 }
 
+// withoutKeptPasswords leaves out the Secrets that only the component has kept.
+// Difference: a destroy keeps a generated password beside its volumes, if its plan says so.
+func (r stepResult) withoutKeptPasswords(plan string, ofHelm stepResult) stepResult {
+	maps.DeleteFunc(r.objects, func(id string, fields leaves) bool {
+		announced := strings.Contains(plan, " "+id+"   it may have the password for ")
+		return fields[".kind"] == "Secret" && announced && ofHelm.objects[id] == nil
+	})
+	return r
+}
+
 // resultOfApply ends a step of the component.
 // Difference: a prune keeps what old pods may still need, if the plan or a warning says so. The destroy must delete it.
 func (l *life) resultOfApply() stepResult {

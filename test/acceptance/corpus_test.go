@@ -228,8 +228,10 @@ func (l *life) withComponent(twin twinResults) {
 	l.expectResult("the repair", stepResult{created: deleted, objects: upgraded.objects}, l.resultOfApply(), exactly)
 
 	l.removeFinalizers()
-	l.noteWarnings("the destroy", l.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve"))
-	l.expectResult("the destroy", twin.destroy.withoutHookObjects(), l.result(), random)
+	said := l.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
+	l.noteWarnings("the destroy", said)
+	wanted := twin.destroy.withoutHookObjects()
+	l.expectResult("the destroy", wanted, l.result().withoutKeptPasswords(said, wanted), random)
 	l.expectGone("Secret/NAMESPACE/component.web")
 }
 

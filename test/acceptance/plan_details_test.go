@@ -2,7 +2,6 @@ package acceptance
 
 import (
 	"encoding/json"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -20,24 +19,6 @@ func (s *story) writeScalableChart() {
 		settingsWith("a: a"),
 		drawnJob("migrate", `helm.sh/hook: "pre-install,pre-upgrade"`),
 	}, "---"))
-}
-
-var printedDetails = regexp.MustCompile(`(?s)\+ details += <<-EOT\n(.*?)\n +EOT\n`)
-
-// expectDetails fails unless "details" has exactly these lines, apart from their indentation.
-func (s *story) expectDetails(plan string, want ...string) {
-	s.Helper()
-	found := printedDetails.FindStringSubmatch(plan)
-	if found == nil {
-		s.Fatalf("the plan has no details:\n%s", plan)
-	}
-	var got []string
-	for line := range strings.Lines(found[1]) {
-		got = append(got, strings.ReplaceAll(strings.TrimSpace(line), s.namespace, "NAMESPACE"))
-	}
-	if diff := cmp.Diff(want, got); diff != "" {
-		s.Errorf("details (-want +got):\n%s", diff)
-	}
 }
 
 func TestAccPlanTellsOnlyOfThisChange(t *testing.T) {

@@ -65,7 +65,7 @@ func TestOneGrantLastsForTheLifeOfAComponent(t *testing.T) {
 	s.grantAsAdvised(said, "ConfigMap/settings")
 
 	s.mustApply()
-	s.template(strings.ReplaceAll(strings.Replace(manifests, secret, "", 1), "one", "two"))
+	s.template(strings.NewReplacer(secret, "", "v: one", "v: two", "app:one", "app:two", "[one]", "[two]").Replace(manifests))
 	s.mustApply()
 
 	// The role for a further kind needs another name.

@@ -44,7 +44,7 @@ func TestMistakesCostNoData(t *testing.T) {
 	shared.installDatabases(databaseType)
 	connection := shared.unluckyConnection()
 
-	for _, seed := range testneed.Seeds(200, 1, 3, 4, 895000237, 895000267) {
+	for _, seed := range testneed.Seeds(200, 1, 3, 895000237, 895000267, 569992475, 569992478, 569992480, 569992515, 569992531) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			r := &rig{T: t, wire: shared.wire, others: shared.others, namespace: fmt.Sprintf("%s-%dx", shared.namespace, seed)}

@@ -97,7 +97,7 @@ func (d *deletion) unannouncedPasswords(
 	secrets := slices.DeleteFunc(slices.Clone(removals), func(removal *record.Removal) bool {
 		id := removal.Item.ID
 		// Only the lost record knew which values were generated, so any Secret may have one.
-		mayHaveValue := slices.Contains(withValues, id) || !d.hasRecord && id.GroupKind() == object.SecretKind
+		mayHaveValue := slices.Contains(withValues, id) || len(removal.Item.PasswordOf) > 0 || !d.hasRecord && id.GroupKind() == object.SecretKind
 		return removal.Orphan || live[id] == nil || !mayHaveValue
 	})
 	if len(secrets) == 0 || d.leavesVolumesToCreate() {
@@ -105,7 +105,7 @@ func (d *deletion) unannouncedPasswords(
 	}
 
 	prior, err := d.priorWithPresentPVCs(ctx, removals, live)
-	reasons := preview.PasswordsOfData(&prior, removals, d.namedLosses())
+	reasons := preview.PasswordsOfData(&prior, removals, d.namedLosses(), true)
 	return slices.DeleteFunc(secrets, func(removal *record.Removal) bool { return reasons[removal.Item.Key] == "" }), err
 }
 

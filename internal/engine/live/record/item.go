@@ -90,9 +90,9 @@ type Traits struct {
 	// Postponed means that the object is no longer rendered, but that only a later apply deletes it. An example
 	// is a ConfigMap that old pods still mount.
 	Postponed bool `json:"postponed,omitempty"`
-	// FormerPVCs are the volumes that the users of a Secret have filled, and that no manifest connects with it any more.
-	// The Secret may still have their password. A name such as "data-db-*" stands for the PVCs of a StatefulSet.
-	FormerPVCs []object.ID `json:"formerClaims,omitempty"`
+	// PasswordOf are the PVCs whose generated password a Secret may have, because their users have ever read it. A name
+	// such as "data-db-*" stands for the PVCs of a StatefulSet, and a custom resource for those that it owns.
+	PasswordOf []object.ID `json:"passwordOf,omitempty"`
 	// Ignored are the JSON pointers to the planned fields that are left to others.
 	Ignored []string `json:"ignored,omitempty"`
 	// Converted are the planned values that the schema has demanded in another type.

@@ -52,7 +52,7 @@
 //   - Which hooks run, and in which waves are objects written? hooks.go, deleted_jobs.go, order.go.
 //   - Which data is lost? losses.go, approved_losses.go.
 //   - What stays although it is no longer rendered? prune.go if it has data, still_used.go if the manifests use it,
-//     postponed.go if pods do, passwords.go if a volume does, and no_longer_rendered.go for hooks.
+//     postponed.go if pods do, passwords*.go if a volume does, and no_longer_rendered.go for hooks.
 //   - Which manual edits are removed? removed_edits.go, change/decide/removed_edits.go.
 //   - Which workloads restart? restarts.go, disruptions.go, unmasked.go.
 //   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.

@@ -17,12 +17,15 @@ import (
 )
 
 const (
-	passwordKey = "Secret/n/login"
-	setKey      = "StatefulSet.apps/n/db"
-	claimKey    = "PersistentVolumeClaim/n/files"
-	databaseKey = "Database.example.com/n/orders"
+	passwordKey  = "Secret/n/login"
+	setKey       = "StatefulSet.apps/n/db"
+	claimKey     = "PersistentVolumeClaim/n/files"
+	heirKey      = "Secret/n/session"
+	setClaimsKey = "PersistentVolumeClaim/n/data-db-*"
+	databaseKey  = "Database.example.com/n/orders"
 
 	generatedText = "x7Kq2mW9zR4pL8vN"
+	withPassword  = `{"stringData":{"key":"` + generatedText + `"}}`
 
 	readsLogin   = `"containers":[{"envFrom":[{"secretRef":{"name":"login"}}]}]`
 	mountsClaim  = `{"spec":{` + readsLogin + `,"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"files"}}]}}`
@@ -117,7 +120,13 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 	switchesSecret := func(p *pruning) { p.render(setKey, strings.Replace(setWithClaim, "login", "vault", 1)) }
 	database := objects{databaseKey: `{"spec":{"auth":{"from":"login"}}}`}
 	ownsPVC := func(p *pruning) { p.see(databaseKey, loss.DataOwner{PVCs: []loss.PVC{first}}) }
-	remembers := func(p *pruning) { p.item(passwordKey).FormerPVCs = []object.ID{idOfKey(claimKey)} }
+	remembers := func(p *pruning) { p.item(passwordKey).PasswordOf = []object.ID{idOfKey(claimKey)} }
+	renamesSecret := func(p *pruning) {
+		remembers(p)
+		p.render(heirKey, withPassword)
+		p.render(claimKey, "{}")
+		p.render("Deployment.apps/n/db", strings.Replace(deploymentWithClaim, "login", "session", 1))
+	}
 	ofType := func(name string) objects {
 		return objects{setKey: setWithClaim, passwordKey: `{"type":"` + name + `"}`}
 	}
@@ -134,7 +143,7 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 		"existingSecret names another Secret":  {set, switchesSecret, true},
 		"the key of a vendor leaves alone": {set, func(p *pruning) {
 			switchesSecret(p)
-			p.render("Secret/n/session", `{"stringData":{"key":"`+generatedText+`"}}`)
+			p.render(heirKey, withPassword)
 		}, false},
 		"it has no PVCs":                           {objects{setKey: strings.Replace(setWithClaim, "volumeClaimTemplates", "x", 1)}, nil, false},
 		"it is in another namespace":               {objects{"StatefulSet.apps/other/db": setWithClaim}, nil, false},
@@ -153,8 +162,25 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 		"it owns no PVC":                      {database, nil, false},
 		"it is deleted with its PVC":          {database, func(p *pruning) { ownsPVC(p); deleting(databaseKey)(p) }, false},
 
-		"an earlier update has left a PVC": {nil, remembers, true},
-		"that PVC is back, and is deleted": {objects{claimKey: "{}"}, func(p *pruning) { remembers(p); deleting(claimKey)(p) }, false},
+		"an earlier update has left a PVC":          {nil, remembers, true},
+		"that PVC is back, and is deleted":          {objects{claimKey: "{}"}, func(p *pruning) { remembers(p); deleting(claimKey)(p) }, false},
+		"a new record lacks its password":           {nil, func(p *pruning) { remembers(p); p.Baseline.Record.Generated = nil }, true},
+		"a killed apply has created both":           {nil, func(p *pruning) { remembers(p); delete(p.Baseline.Prior.Objects, passwordKey) }, true},
+		"a Secret for other data gets its password": {nil, func(p *pruning) { remembers(p); p.render(heirKey, withPassword) }, true},
+		"a renamed Secret serves the same PVC":      {deployment, renamesSecret, false},
+		"an unfinished apply has kept the former one": {deployment, func(p *pruning) {
+			renamesSecret(p)
+			p.Baseline.Record.Find(idOfKey(passwordKey)).Phase = record.DeletionScheduled
+		}, true},
+		"the renamed Secret has a new password": {deployment, func(p *pruning) { renamesSecret(p); p.Baseline.Record.Generated = nil }, true},
+		"a remembered custom resource has got a PVC": {objects{databaseKey: "{}"}, func(p *pruning) {
+			ownsPVC(p)
+			p.item(passwordKey).PasswordOf = []object.ID{idOfKey(databaseKey)}
+		}, true},
+		"a remembered StatefulSet takes its PVCs along": {set, func(p *pruning) {
+			takesAlong(first)(p)
+			p.item(passwordKey).PasswordOf = []object.ID{idOfKey(setClaimsKey)}
+		}, false},
 
 		"the PVC of a Deployment stays":  {deployment, nil, true},
 		"it is deleted":                  {deployment, deleting(claimKey), false},
@@ -243,30 +269,42 @@ func idOfKey(key string) object.ID {
 }
 
 func TestWhichVolumesASecretRemembers(t *testing.T) {
-	const deployment = "Deployment.apps/n/db"
+	const deployment, otherClaim = "Deployment.apps/n/db", "PersistentVolumeClaim/n/other"
 	type objects = map[string]string
 	shop := objects{deployment: deploymentWithClaim, claimKey: "{}"}
-	with := func(old, text string) string { return strings.Replace(deploymentWithClaim, old, text, 1) }
-	remembers := func(p *pruning) { p.item(passwordKey).FormerPVCs = []object.ID{idOfKey(claimKey)} }
+	with := func(old, text string) objects {
+		return objects{deployment: strings.Replace(deploymentWithClaim, old, text, 1)}
+	}
+	remembers := func(p *pruning) {
+		p.Baseline.Record.Find(idOfKey(passwordKey)).PasswordOf = []object.ID{idOfKey(claimKey)}
+	}
+	generatesNothing := func(p *pruning) { p.Baseline.Record.Generated, p.Desired.Rendered.Generated = nil, nil }
+	losesRecord := func(p *pruning) { p.Baseline.Record, p.Desired.Rendered.Generated = nil, nil }
+	isCreated := func(p *pruning) { p.Baseline.Record, p.Baseline.Prior = nil, nil }
 
 	for name, test := range map[string]struct {
 		before, after objects
 		change        func(*pruning)
-		want          string
+		want          []string
 	}{
-		"nothing changes":                {shop, shop, nil, ""},
-		"the workload gets another name": {shop, objects{"Deployment.apps/n/new": deploymentWithClaim}, nil, ""},
-		"the PVC gets another name":      {shop, objects{deployment: with("files", "other")}, nil, claimKey},
-		"the former PVC is deleted":      {shop, objects{deployment: with("files", "other")}, deleting(claimKey), ""},
-		"the pods read another Secret":   {shop, objects{deployment: with("login", "vault"), claimKey: "{}"}, nil, claimKey},
-		"a StatefulSet leaves":           {objects{setKey: setWithClaim}, nil, nil, "PersistentVolumeClaim/n/data-db-*"},
-		"an earlier update has left it":  {nil, nil, remembers, claimKey},
-		"the user reverts":               {nil, shop, remembers, ""},
-		"no value is generated":          {shop, nil, func(p *pruning) { p.Baseline.Record.Generated = nil }, ""},
+		"the component is new":           {nil, shop, isCreated, []string{claimKey}},
+		"an operator may create a PVC":   {nil, objects{databaseKey: `{"spec":{"auth":"login"}}`}, isCreated, []string{databaseKey}},
+		"its users have no volume":       {nil, with("volumes", "x"), isCreated, nil},
+		"they only read the volume":      {nil, with(`"files"`, `"files","readOnly":true`), isCreated, nil},
+		"nothing changes":                {shop, shop, nil, []string{claimKey}},
+		"the PVC gets another name":      {shop, with("files", "other"), nil, []string{claimKey, otherClaim}},
+		"the former PVC is deleted":      {shop, with("files", "other"), deleting(claimKey), []string{otherClaim}},
+		"the pods read another Secret":   {shop, with("login", "vault"), nil, []string{claimKey}},
+		"a StatefulSet leaves":           {objects{setKey: setWithClaim}, nil, nil, []string{setClaimsKey}},
+		"an earlier update has left it":  {nil, nil, remembers, []string{claimKey}},
+		"no value is generated":          {shop, nil, generatesNothing, nil},
+		"only a lost record could tell":  {shop, nil, losesRecord, []string{claimKey}},
+		"the manifests still connect it": {shop, shop, losesRecord, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newPruning(test.before)
-			p.render(passwordKey, "{}")
+			p.Desired.Rendered.Generated = p.Baseline.Record.Generated
+			p.render(passwordKey, withPassword)
 			for key, text := range test.after {
 				p.render(key, text)
 			}
@@ -274,11 +312,11 @@ func TestWhichVolumesASecretRemembers(t *testing.T) {
 				test.change(p)
 			}
 
-			want := map[string][]object.ID{}
-			if test.want != "" {
-				want[passwordKey] = []object.ID{idOfKey(test.want)}
+			var got []string
+			for _, id := range p.PasswordOf()[passwordKey] {
+				got = append(got, id.String())
 			}
-			if diff := cmp.Diff(want, p.FormerPVCs()); diff != "" {
+			if diff := cmp.Diff(test.want, got); diff != "" {
 				t.Error(diff)
 			}
 		})

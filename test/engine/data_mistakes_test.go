@@ -44,7 +44,7 @@ func TestMistakesCostNoData(t *testing.T) {
 	shared.installDatabases(databaseType)
 	connection := shared.unluckyConnection()
 
-	for _, seed := range testneed.Seeds(200, 1, 3, 895000237, 895000267, 569992475, 569992478, 569992480, 569992515, 569992531) {
+	for _, seed := range testneed.Seeds(200, 1, 895000237, 895000267, 569992475, 569992478, 569992515, 569992531, 972579145, 972579190) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			r := &rig{T: t, wire: shared.wire, others: shared.others, namespace: fmt.Sprintf("%s-%dx", shared.namespace, seed)}
@@ -246,7 +246,11 @@ func (l *ledgerStory) applyPlanned(ctx context.Context, approved map[string]stri
 	if err != nil {
 		return nil, err
 	}
-	return l.runApply(ctx, planned, approved)
+	result, err := l.runApply(ctx, planned, approved)
+	if err == nil {
+		result.Warnings = append(result.Warnings, planned.Checked.AdoptionWarnings...)
+	}
+	return result, err
 }
 
 // configure writes a configuration, and creates the Secret to which it refers.
@@ -399,9 +403,8 @@ func (l *ledgerStory) destroyAsAdvised(s *story) {
 	for _, found := range objectsInUse.FindAllStringSubmatch(refusal, -1) {
 		for name := range strings.SplitSeq(found[2], ", ") {
 			kind, name, _ := strings.Cut(name, "/")
-			if kind == "Database" {
-				kind += "." + l.group // The error omits the group, which kubectl finds by itself.
-			}
+			// The error omits the group, which kubectl finds by itself.
+			kind += map[string]string{"Database": "." + l.group, "Deployment": ".apps", "StatefulSet": ".apps"}[kind]
 			l.removeIfPresent(kind + "/" + found[1] + "/" + name)
 		}
 	}

@@ -65,6 +65,27 @@ func TestAPruneKeepsThePasswordOfAVolumeForTheRevert(t *testing.T) {
 	}
 }
 
+func TestASecretThatReturnsRemembersItsFormerVolumes(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).chartStory("c", settings+strictLogin+readingLogin(dbWith("")))
+	s.mustApply()
+	password := s.serverPassword()
+	s.mustDestroy()
+
+	// Nothing in these manifests connects the Secret with the PVC of the first installation.
+	s.template(settings + strictLogin)
+	s.mustApply()
+	s.mustDestroy()
+	s.wantReleased("Secret/login")
+	s.wantFields(map[string]any{"Secret/login data.password": password})
+
+	s.mustApply()
+	s.remove("PersistentVolumeClaim/data-db-0")
+	s.eventually("the PVC is gone", func() bool { return s.live("PersistentVolumeClaim/data-db-0") == nil })
+	s.mustDestroy()
+	s.wantExisting(false, "Secret/login")
+}
+
 func TestAKeptPasswordLeavesFirstAndOutlastsADestroy(t *testing.T) {
 	t.Parallel()
 	login := strings.Replace(strictLogin, "{name: login}", "{name: login, annotations: {terraform-provider-component/delete-order: '1'}}", 1)

@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
@@ -46,7 +47,7 @@ func (s *story) deleteInOrder(ctx context.Context, request engine.Deletion) ([]f
 
 	rules := orderRules{operation: s.operationOf(sent, request.Identity)}
 	s.written = rules.objects
-	rules.checkDeletion(request.Prior)
+	rules.checkDeletion(request.Prior, request.Approved)
 	s.wantNoBrokenRule(&rules)
 	s.wantSpared(rules.operation, text(warnings)+full(err))
 	return warnings, err
@@ -130,6 +131,12 @@ func isOfStatefulSet(rec *record.Record, w sentRequest) bool {
 		slices.ContainsFunc(rec.Unwanted, func(unwanted record.Unmanaged) bool { return isItsSet(unwanted.ID) }))
 }
 
+// isNamedPVC reports whether a write deletes a PVC whose loss a plan has announced.
+func isNamedPVC(named loss.NamedLosses, w sentRequest) bool {
+	pvc := object.ID{Kind: object.PVCKind.Kind, Namespace: w.namespace, Name: w.name}
+	return w.deletes() && w.resource == "persistentvolumeclaims" && named.Has(loss.Data{ID: pvc})
+}
+
 // isOfHelmRelease reports whether a write is for a Secret of the release that the component takes over.
 func isOfHelmRelease(rec *record.Record, w sentRequest) bool {
 	return rec.Release != nil && w.resource == "secrets" && w.namespace == rec.Release.Namespace &&
@@ -147,10 +154,10 @@ func (o *orderRules) requireOwn(rec *record.Record, w sentRequest) {
 
 	item := itemOf(rec, w)
 	createsNamespace := w.resource == "namespaces" && w.method == http.MethodPost
-	isNamedPVC := slices.ContainsFunc(rec.Inventory, func(item record.Item) bool {
+	goesWithNamespace := slices.ContainsFunc(rec.Inventory, func(item record.Item) bool {
 		return len(item.NamedPVCs) > 0 && item.ID.Name == w.namespace && w.resource == "persistentvolumeclaims"
 	})
-	isKnown := item != nil || isUnwanted(rec, w) || isOfStatefulSet(rec, w) || isNamedPVC || createsNamespace
+	isKnown := item != nil || isUnwanted(rec, w) || isOfStatefulSet(rec, w) || goesWithNamespace || createsNamespace
 	o.require(isKnown, w, "the record lists an object before its write")
 
 	if item != nil && item.OwnedByOthers && !item.IsPatch {
@@ -170,7 +177,7 @@ func (o *orderRules) requireDeleteOrder(rec *record.Record, removals []sentReque
 }
 
 // checkDeletion checks a destroy, or the deletion in a replacement.
-func (o *orderRules) checkDeletion(prior record.Prior) {
+func (o *orderRules) checkDeletion(prior record.Prior, approved *engine.DeletionPlan) {
 	o.requireLeaseForDocuments()
 	// The state stands in for a lost record, which a deletion does not write again.
 	inState := record.FromPrivate(o.identity, component.OwnerWithID(prior.Private.Owner), prior)
@@ -190,6 +197,8 @@ func (o *orderRules) checkDeletion(prior record.Prior) {
 		switch {
 		case last != nil:
 			o.requireOwn(last.content, w)
+		case len(o.records) == 0 && approved != nil && isNamedPVC(approved.NamedLosses, w):
+			// A record would list it with its Namespace.
 		case len(o.records) == 0:
 			o.requireOwn(inState, w)
 		default:

@@ -3,6 +3,7 @@ package prune
 import (
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -46,7 +47,7 @@ func TestWhatAReplacedChartLeavesAsAdopted(t *testing.T) {
 
 		remover := offlineRemover()
 		remover.HandsOverToChart = true
-		if got := remover.partingOf(removal, live); got != c.want {
+		if got := remover.partingOf(removal, live); !cmp.Equal(got, c.want) {
 			t.Errorf("%s: got %+v", name, got)
 		}
 	}

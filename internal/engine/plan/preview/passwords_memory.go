@@ -11,10 +11,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 )
 
-// PasswordOf returns the [record.Traits.PasswordOf] that the Secrets have from the start of the apply, by key.
-func (p Preview) PasswordOf() map[string][]object.ID {
+// PasswordOf returns the [record.Traits.PasswordOf] that the Secrets have from the start of the apply, by key. returning
+// has those of the Secrets that a component has left in the cluster, and that this apply takes back.
+func (p Preview) PasswordOf(returning map[string][]object.ID) map[string][]object.ID {
 	withValues := p.secretsWithValues()
-	if len(withValues) == 0 && !p.mayHavePasswords() {
+	if len(withValues) == 0 && len(returning) == 0 && !p.mayHavePasswords() {
 		return nil
 	}
 
@@ -34,8 +35,9 @@ func (p Preview) PasswordOf() map[string][]object.ID {
 			continue
 		}
 
+		memory[want.Key] = slices.Concat(memory[want.Key], returning[want.Key])
 		former, next := pvcsUsedWith(want.ID, before), pvcsUsedWith(want.ID, after)
-		if slices.Contains(withValues, want.ID) {
+		if slices.Contains(withValues, want.ID) || len(memory[want.Key]) > 0 {
 			memory[want.Key] = slices.Concat(memory[want.Key], former, next)
 		} else if p.mayHavePasswords() {
 			// It may have got its password from a lost record or from Helm. No manifest will show the connection.

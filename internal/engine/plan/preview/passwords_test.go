@@ -313,7 +313,7 @@ func TestWhichVolumesASecretRemembers(t *testing.T) {
 			}
 
 			var got []string
-			for _, id := range p.PasswordOf()[passwordKey] {
+			for _, id := range p.PasswordOf(nil)[passwordKey] {
 				got = append(got, id.String())
 			}
 			if diff := cmp.Diff(test.want, got); diff != "" {

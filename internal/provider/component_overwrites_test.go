@@ -51,6 +51,10 @@ func TestWhatAPlanPromisesToOverwrite(t *testing.T) {
 	findsFinished := func(p *plan.Plan) { p.Preview.Baseline.Record = &record.Record{Phase: record.Ready} }
 	findsFailed := func(p *plan.Plan) { p.Preview.Baseline.Record = &record.Record{} }
 	inherits := func(p *plan.Plan) { p.Checked.Changes[0].AtPlan.Takeover.Inherited = true }
+	always := func(p *plan.Plan) { p.Preview.Component.Defaults.Adoption = component.AdoptAlways }
+	stricter := func(p *plan.Plan) {
+		p.Preview.Desired.Rendered.Wants = []*component.Want{{Policies: component.Policies{Adoption: component.AdoptIfUnowned}}}
+	}
 	both, null, unknown := types.StringValue("A/a\nB/b"), types.StringNull(), types.StringUnknown()
 
 	for name, c := range map[string]struct {
@@ -68,6 +72,8 @@ func TestWhatAPlanPromisesToOverwrite(t *testing.T) {
 		"the estimate of render_at_apply":    {plan: createPlan(certain, deferred, atApply), want: both},
 		"that estimate without a dry run":    {plan: createPlan(possible, deferred, atApply), want: unknown},
 		"a replacement":                      {plan: createPlan(), replaces: &record.Private{}, want: unknown},
+		"a replacement that adopts always":   {plan: createPlan(always), replaces: &record.Private{}, want: null},
+		"one of its manifests is stricter":   {plan: createPlan(always, stricter, offline), replaces: &record.Private{}, want: unknown},
 		"a component that may be tainted":    {plan: createPlan(findsFinished), want: unknown},
 		"a tainted component with a rename":  {plan: createPlan(certain, inherits), want: unknown},
 		"the retry of a failed create":       {plan: createPlan(findsFailed), want: null},

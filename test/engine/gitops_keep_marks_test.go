@@ -82,6 +82,20 @@ func TestOurOwnAnnotationsBeatAKeepMark(t *testing.T) {
 	s.wantExisting(false, "ConfigMap/unmarked")
 }
 
+func TestAKeepMarkSetByHandProtectsAnObjectThatMustBeAbsent(t *testing.T) {
+	t.Parallel()
+	const absent = "terraform-provider-component/reconcile-policy: absent, terraform-provider-component/delete-policy: delete"
+	s := newRig(t).story("c", annotatedMap("old", absent, "v")+settings)
+	s.rig.apply("kubectl-annotate", annotatedMap("old", keptByFlux, "v"))
+	_, err := s.apply()
+	s.oneError(err, "ConfigMap/NAMESPACE/old", "remove the annotation that protects the live object")
+	s.wantExisting(true, "ConfigMap/old")
+
+	s.edit("ConfigMap/old", `{"metadata":{"annotations":{"kustomize.toolkit.fluxcd.io/prune":null}}}`)
+	s.mustApply()
+	s.wantExisting(false, "ConfigMap/old")
+}
+
 func TestHooksIgnoreTheKeepMarksOfFluxAndArgoCD(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).chartStory("c", annotatedMap("install", keptByArgoCD+", helm.sh/hook: pre-install", "v")+

@@ -40,6 +40,8 @@ func (p *Plan) Overwrites() Overwrites {
 
 // AdoptsAlways reports whether the user has agreed to each adoption in advance, so that no plan has [Overwrites].
 func (p *Plan) AdoptsAlways() bool {
-	needsConsent := func(change *decide.Change) bool { return change.Policies.Adoption != component.AdoptAlways }
-	return p.Preview.Component.Defaults.Adoption == component.AdoptAlways && !slices.ContainsFunc(p.Checked.Changes, needsConsent)
+	// The manifests decide, because only one of Terraform's two plans may have checked the objects.
+	rendered := p.Preview.Desired.Rendered
+	needsConsent := func(want *component.Want) bool { return want.Policies.Adoption != component.AdoptAlways }
+	return p.Preview.Component.Defaults.Adoption == component.AdoptAlways && !slices.ContainsFunc(rendered.Wants, needsConsent)
 }

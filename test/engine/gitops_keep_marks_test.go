@@ -92,6 +92,7 @@ func TestAKeepMarkSetByHandProtectsAnObjectThatMustBeAbsent(t *testing.T) {
 	s.wantExisting(true, "ConfigMap/old")
 
 	s.edit("ConfigMap/old", `{"metadata":{"annotations":{"kustomize.toolkit.fluxcd.io/prune":null}}}`)
+	s.engine = s.anotherProcess()
 	s.mustApply()
 	s.wantExisting(false, "ConfigMap/old")
 }

@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -18,13 +19,27 @@ func IsElided(text string) bool {
 // Elisions returns the stand-ins for large values that only one side of a change has. One that both sides have
 // stands for a value that has not changed.
 func (c Change) Elisions() map[string]bool {
+	before, after := c.markedSides()
+	was := c.elisionsIn(before)
+	is := c.elisionsIn(after)
+
 	elisions := map[string]bool{}
-	for _, sides := range [][2]any{{c.Before, c.After}, {c.After, c.Before}} {
-		for _, text := range jsonvalue.Texts(sides[0]) {
-			isSame := func(other string) bool { return other == text }
-			if IsElided(text) && !jsonvalue.ContainsText(sides[1], isSame) {
-				elisions[text] = true
-			}
+	for _, text := range slices.Concat(was, is) {
+		if !slices.Contains(was, text) || !slices.Contains(is, text) {
+			elisions[text] = true
+		}
+	}
+	return elisions
+}
+
+// elisionsIn returns the stand-ins in a side with marks. Those in free text are gaps.
+func (c Change) elisionsIn(marked any) (elisions []string) {
+	for _, text := range jsonvalue.Texts(marked) {
+		if found := c.gaps.in(text); len(found) == 1 {
+			text = found[0].line
+		}
+		if IsElided(text) {
+			elisions = append(elisions, text)
 		}
 	}
 	return elisions

@@ -34,8 +34,8 @@ func (c Change) withHarmlessLines(before, after any) Change {
 
 	// Mask passwords before lines are hidden: a hidden line can have the key of a password in the next line.
 	plain := Change{Before: Reveal(before), After: Reveal(after)}.withoutPasswords()
-	was, wasText := guessedTextAt(before, plain.Before, at)
-	is, isText := guessedTextAt(after, plain.After, at)
+	was, wasText := c.gaps.guessedTextAt(before, plain.Before, at)
+	is, isText := c.gaps.guessedTextAt(after, plain.After, at)
 	if !wasText || !isText {
 		return c // One side must stay hidden as a whole, and the lines of the other side could reveal it.
 	}
@@ -99,7 +99,7 @@ func (l guessedLine) partsAroundSecrets() []string {
 
 // guessedTextAt returns the lines of the text at a pointer in a covered value. withoutPasswords is the same value,
 // uncovered and with masked passwords. ok is false if the text has to stay hidden.
-func guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedText, ok bool) {
+func (g *gaps) guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedText, ok bool) {
 	if covered == nil {
 		return nil, true // The field is added or removed, so this side has no lines.
 	}
@@ -107,8 +107,10 @@ func guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedTe
 	leaf, _ := jsonvalue.ValueAt(covered, pointer)
 	text, _ := Reveal(leaf).(string)
 	withoutGuesses := text
+	free, _ := leaf.(freeText)
 	if s, isCovered := leaf.(secret); isCovered {
 		withoutGuesses = s.withoutGuesses
+		free = s.free
 	}
 	printable, _ := jsonvalue.ValueAt(withoutPasswords, pointer)
 
@@ -119,6 +121,15 @@ func guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedTe
 	// lines differ, a secret spans several.
 	if !hasLines(withoutGuesses) || len(masked) != len(lines) || len(shown) != len(lines) {
 		return nil, false
+	}
+
+	// A line with both a password and a gap is hidden as a whole, because neither form is safe.
+	for i, marked := range g.markLines(free) {
+		if marked != lines[i] && shown[i] != lines[i] {
+			shown[i] = g.mark(freeText{value: lines[i], isOpaque: true})
+		} else if marked != lines[i] {
+			shown[i] = marked
+		}
 	}
 
 	for i := range lines {

@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // objectListAttribute is for the plans that have no "details": a destroy, a replacement, an import and -refresh-only.
@@ -45,6 +47,12 @@ func objectList(entries map[string]string) []string {
 		default:
 			lines = append(lines, key)
 		}
+	}
+
+	hashed := redact.HashedNames{}
+	hashed.Add(maps.Keys(entries))
+	for i, line := range lines {
+		lines[i] = hashed.Hide(line)
 	}
 	slices.Sort(lines)
 	return lines

@@ -13,7 +13,7 @@ func (v View) Scalar(content map[string]any, pointer string) string {
 	case map[string]any, []any:
 		return ""
 	}
-	if v.privacy.NoValues || diff.IsHidden(value) {
+	if v.privacy.NoValues || isUnprintable(value) {
 		return ""
 	}
 	return diff.JSON(value)

@@ -232,7 +232,7 @@ func (r *reporter) mask(report *Report, rec *record.Record) {
 	for i, about := range report.Objects {
 		// Without a live object, the message is a fixed text.
 		if about.Live != nil {
-			report.Objects[i].Message = report.SecretParts.Redact(secrets.Clean(about.Message))
+			report.Objects[i].Message = report.SecretParts.Redact(secrets.CleanQuote(about.Message))
 		}
 	}
 }

@@ -60,6 +60,8 @@ type Set struct {
 	files map[string]*source.Artifact
 	// reads are the contents that were read from the cluster, by reference.
 	reads map[string]string
+	// publicReads are the values and variables from files of the source and from ConfigMaps.
+	publicReads []any
 }
 
 // Read reads what the component refers to, and merges the values: those of values_files and values_from
@@ -91,6 +93,10 @@ func (r *Reader) Read(ctx context.Context, comp component.Component) (*Set, erro
 	fileLayers, err := readValuesFiles(ctx, comp, in)
 	if err != nil {
 		return nil, err
+	}
+	in.notePublic(clusterLayers)
+	if in.opened != nil && !in.opened.Inline {
+		in.notePublic(fileLayers)
 	}
 	layers := layersOf(comp.Content, append(fileLayers, clusterLayers...)...)
 	if err := in.merge(layers); err != nil {

@@ -70,6 +70,8 @@ func readVariables(ctx context.Context, s *session.Access, c component.Component
 			if ref.Kind == object.SecretKind.Kind {
 				in.hiddenVariables[name] = sensitive.Placeholder(string(content)).(string)
 				secrets[name] = string(content)
+			} else {
+				in.publicReads = append(in.publicReads, string(content))
 			}
 		}
 	}

@@ -1,0 +1,105 @@
+package diff
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// openFields are the fields of the built-in kinds that take any text. Their other fields are names, images, hosts,
+// quantities or choices. A custom resource is the other way round: only what [plainField] matches is no free text.
+var openFields = []string{
+	"annotations", "args", "binaryData", "command", "data", "env", "expression", "labels", "mountOptions", "options",
+	"parameters", "stringData", "url", "value", "volumeAttributes",
+}
+
+var (
+	// plainMetadata matches the labels and annotations that name an application, or that Helm, the provider and load
+	// balancers read.
+	plainMetadata = regexp.MustCompile(
+		`^(app\.kubernetes\.io/|(meta\.)?helm\.sh/|app$|chart$|release$)|/[a-z-]+-(policy|order|source-ranges)$`)
+	// plainField matches the fields of a custom resource that mean the same as in the built-in kinds.
+	plainField = regexp.MustCompile(`(^|/)(apiVersion|kind|name|namespace|image|imageName|version|type|schedule|replicas|` +
+		`host|hosts|hostname|hostnames|dnsNames|port|containerPort|targetPort|protocol|size|storage|storageClass|mountPath|` +
+		`\w+(Policy|ClassName|AccountName)|secretName|\w+Refs?/(key|group|apiGroup))$`)
+	// plainParent matches the fields in which everything is a name, a quantity or a choice.
+	plainParent = regexp.MustCompile(`^(limits|requests|\w*[sS]elector|affinity|tolerations|securityContext|openAPIV3Schema)$`)
+)
+
+// freeFields tells which fields of one object are free text, which can hold a secret.
+type freeFields struct{ isBuiltIn bool }
+
+func freeFieldsOf(object any) freeFields {
+	apiVersion, _ := jsonvalue.At(object, "apiVersion").(string)
+	group, _, hasGroup := strings.Cut(apiVersion, "/")
+	return freeFields{isBuiltIn: !hasGroup || !strings.Contains(group, ".") || strings.HasSuffix(group, ".k8s.io")}
+}
+
+// has reports whether a field is free text.
+func (f freeFields) has(at jsonvalue.Path) bool {
+	fields := slices.DeleteFunc(slices.Clone(at), isIndex)
+	last := len(fields) - 1
+	if last < 0 || (len(at) > 1 && at[len(at)-1] == "name" && isIndex(at[len(at)-2])) {
+		return false // The name of a list item, such as an environment variable, is part of its path.
+	}
+
+	// The outermost field that is known decides.
+	for i, name := range fields {
+		switch {
+		case name == "env" && slices.Contains(fields[i:], "valueFrom"):
+			return false
+		case slices.Contains(openFields, name):
+			isMetadata := i > 0 && fields[i-1] == "metadata"
+			return !isMetadata || !plainMetadata.MatchString(fields[last])
+		case i < last && plainParent.MatchString(name):
+			return false
+		}
+	}
+
+	if f.isBuiltIn {
+		// The paths of probes and of an Ingress are parts of URLs.
+		return last > 0 && fields[last] == "path" && (fields[last-1] == "httpGet" || fields[last-1] == "paths")
+	}
+	return !plainField.MatchString(strings.Join(fields, "/"))
+}
+
+func isIndex(token string) bool { return token != "" && strings.Trim(token, "0123456789") == "" }
+
+// isText reports whether a value is a string or a number.
+func isText(leaf any) bool {
+	switch leaf.(type) {
+	case nil, bool, Null, map[string]any, []any:
+		return false
+	}
+	return true
+}
+
+// Texts returns the strings and numbers of an object that are free text, and the others.
+func Texts(object any) (free, plain []string) {
+	fields := freeFieldsOf(object)
+	for at, leaf := range jsonvalue.Leaves(object) {
+		switch {
+		case !isText(leaf):
+		case fields.has(at):
+			free = append(free, fmt.Sprint(leaf))
+		default:
+			plain = append(plain, fmt.Sprint(leaf))
+		}
+	}
+	return free, plain
+}
+
+// CensoredTexts returns all that the rule for free text judges in an object: the free texts, and the keys that lead
+// to them.
+func CensoredTexts(object any) (texts []string) {
+	fields := freeFieldsOf(object)
+	for at, leaf := range jsonvalue.Leaves(object) {
+		if fields.has(at) {
+			texts = append(append(texts, at...), fmt.Sprint(leaf))
+		}
+	}
+	return texts
+}

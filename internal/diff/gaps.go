@@ -1,0 +1,308 @@
+package diff
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// gaps are the parts of the free texts in a change that are not printed.
+//
+// While the sides are masked, split and compared, each gap is a numbered mark such as ${gap_3}. Equal lines get equal
+// marks, so a line differs if its hidden text does. The search for passwords takes a mark for a variable.
+type gaps struct {
+	all []gap
+	// marked has each line with its marks, by its whole text.
+	marked map[string]string
+}
+
+type gap struct {
+	redact.Gap
+	// line is the whole text of the gap's line. Never print it.
+	line string
+}
+
+var (
+	gapMark = regexp.MustCompile(`\$\{gap_(\d+)\}`)
+	// bareMark matches a line that has nothing but one gap, also as an item of a list.
+	bareMark = regexp.MustCompile(`^[\s"-]*\$\{gap_\d+\}(\\n|[\s",])*$`)
+	// placeholder matches what [redact.Gap] prints.
+	placeholder = regexp.MustCompile(`^\((from [^()]+|checksum|hidden text)\)$`)
+)
+
+// mark returns a free text with marks.
+func (g *gaps) mark(t freeText) string { return strings.Join(g.markLines(t), "\n") }
+
+// markLines returns each line of a free text with marks, or nil if it has nothing to hide.
+func (g *gaps) markLines(t freeText) (marked []string) {
+	if g.marked == nil {
+		g.marked = map[string]string{}
+	}
+
+	for _, line := range t.lines() {
+		text, isKnown := g.marked[line.Text]
+		if !isKnown || len(line.Gaps) == 0 {
+			text = line.Shown[0]
+			for i, hidden := range line.Gaps {
+				text += fmt.Sprintf("${gap_%d}%s", len(g.all), line.Shown[i+1])
+				g.all = append(g.all, gap{hidden, line.Text})
+			}
+		}
+		if len(line.Gaps) > 0 {
+			g.marked[line.Text] = text
+		}
+		marked = append(marked, text)
+	}
+	return marked
+}
+
+// markAll returns a covered value with marks in its free texts.
+func (g *gaps) markAll(covered any) any {
+	return jsonvalue.Map(covered, func(leaf any) any {
+		if t, ok := leaf.(freeText); ok {
+			return withoutUnkeyedPasswords(g.mark(t), fmt.Sprint(t.value))
+		}
+		return leaf
+	})
+}
+
+// withoutUnkeyedPasswords masks the passwords of a text that the search no longer finds among its marks. That happens if
+// a gap has the key, as when an input is the word "password".
+func withoutUnkeyedPasswords(marked, text string) string {
+	shown := gapMark.Split(marked, -1)
+	if strings.TrimSpace(strings.Join(shown, "")) == "" {
+		return marked
+	}
+
+	marks := gapMark.FindAllString(marked, -1)
+	stillFound := redact.HiddenParts(marked)
+	var pairs []string
+	for _, password := range redact.HiddenParts(text) {
+		if !slices.Contains(stillFound, password) {
+			pairs = append(pairs, password, redact.Redacted)
+		}
+	}
+
+	replacer := strings.NewReplacer(pairs...)
+	for i := range shown {
+		shown[i] = replacer.Replace(shown[i])
+		if i < len(marks) {
+			shown[i] += marks[i]
+		}
+	}
+	return strings.Join(shown, "")
+}
+
+// in returns the gaps whose marks a text has.
+func (g gaps) in(text string) (found []gap) {
+	if len(g.all) == 0 {
+		return nil
+	}
+	for _, match := range gapMark.FindAllStringSubmatch(text, -1) {
+		if i, err := strconv.Atoi(match[1]); err == nil && i < len(g.all) {
+			found = append(found, g.all[i])
+		}
+	}
+	return found
+}
+
+// fill replaces the marks in a line by placeholders such as "(from values.db.key)". One that stands alone has no quotes.
+func (g gaps) fill(line string) string {
+	if len(g.all) == 0 {
+		return line
+	}
+	if bare := strings.Trim(line, `"`); gapMark.FindString(bare) == bare && bare != "" {
+		line = bare
+	}
+	return gapMark.ReplaceAllStringFunc(line, func(mark string) string {
+		if found := g.in(mark); len(found) > 0 {
+			return found[0].String()
+		}
+		return mark // The text itself has something that looks like a mark.
+	})
+}
+
+// fillText is [gaps.fill] for a whole text. Neighbouring lines of one input become one.
+func (g gaps) fillText(text string) string {
+	if len(g.in(text)) == 0 {
+		return text
+	}
+
+	var lines []string
+	last := ""
+	for line := range strings.SplitSeq(text, "\n") {
+		bare := g.bare(line)
+		if bare == "" || bare != last {
+			lines = append(lines, g.fill(line))
+		}
+		last = bare
+	}
+
+	filled := strings.Join(lines, "\n")
+	if whole := strings.TrimSpace(filled); placeholder.MatchString(whole) {
+		return whole
+	}
+	return filled
+}
+
+// fillAll is [gaps.fillText] for each text in a value.
+func (g gaps) fillAll(marked any) any {
+	return jsonvalue.Map(marked, func(leaf any) any {
+		if text, ok := leaf.(string); ok {
+			return g.fillText(text)
+		}
+		return leaf
+	})
+}
+
+// bare returns the placeholder of a line that has nothing else, and "" for other lines.
+func (g gaps) bare(line string) string {
+	if found := g.in(line); len(found) == 1 && bareMark.MatchString(line) {
+		return found[0].String()
+	}
+	return ""
+}
+
+// differOnlyInGaps reports whether an old and a new line would say the same, or would say nothing more together.
+func (g gaps) differOnlyInGaps(was, is string) bool {
+	// The rest of one line is hidden, and the other has a gap in that part. For example, an edit has replaced a URL.
+	hidesGapOf := func(line, other string) bool {
+		found := g.in(line)
+		at := gapMark.FindStringIndex(line)
+		isRest := len(found) == 1 && found[0].IsRest && bareMark.MatchString(line[at[0]:])
+		return isRest && strings.HasPrefix(other, line[:at[0]]) && !strings.ContainsAny(g.beforeGap(other[at[0]:]), "= ")
+	}
+	haveGaps := len(g.in(was)) > 0 && len(g.in(is)) > 0
+	return haveGaps && (g.fill(was) == g.fill(is) || hidesGapOf(was, is) || hidesGapOf(is, was))
+}
+
+// beforeGap returns a text up to its first mark.
+func (gaps) beforeGap(text string) string { return gapMark.Split(text, 2)[0] }
+
+// describe says why two lines differ that only do so in their gaps, as in `"--level=…" changes with values.logLevel`.
+func (g gaps) describe(was, is string) string {
+	cause := causeOf(g.in(was), g.in(is))
+	if g.bare(is) != "" {
+		return cause
+	}
+	return asContext(strings.TrimSpace(gapMark.ReplaceAllLiteralString(is, "…"))) + " " + cause
+}
+
+func causeOf(was, is []gap) string {
+	var planned, changed []*redact.Input
+	for _, hidden := range is {
+		planned = append(planned, hidden.Inputs...)
+	}
+	isChanged := func(input *redact.Input) bool { return input.Changed }
+	for _, side := range [][]gap{is, was} {
+		// The old side only counts if the new one does not explain the change. An input may have been removed.
+		if len(changed) == 0 {
+			for _, hidden := range side {
+				changed = append(changed, filter(hidden.Inputs, isChanged)...)
+			}
+		}
+	}
+
+	last := is[len(is)-1]
+	switch {
+	case len(changed) > 0:
+		return "changes with " + redact.NamesOf(changed)
+	case len(last.Inputs) > 0:
+		// No input has changed, so the old side does not have what the inputs say.
+		return "differs from " + redact.NamesOf(planned)
+	case last.IsChecksum:
+		return "gets another checksum"
+	}
+	return "changes, but the text is hidden"
+}
+
+func filter[T any](all []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(item T) bool { return !keep(item) })
+}
+
+// lookahead limits how many new lines are tried as the counterpart of an old one.
+const lookahead = 50
+
+// pair returns the diff of some old and new lines. Two that differ only in their gaps become one, with the sign "~".
+// The other lines keep their marks.
+func (g gaps) pair(was, is []string) (lines []Line) {
+	var removed []string
+	flush := func(added []string) {
+		lines = append(lines, g.replacement(removed, added)...)
+		removed = nil
+	}
+
+	for _, old := range was {
+		j := -1
+		if len(g.in(old)) > 0 {
+			j = slices.IndexFunc(is[:min(len(is), lookahead)], func(text string) bool { return g.differOnlyInGaps(old, text) })
+		}
+		if j < 0 {
+			removed = append(removed, old)
+			continue
+		}
+		flush(is[:j])
+		lines = append(lines, Line{"~", g.describe(old, is[j])})
+		is = is[j+1:]
+	}
+	flush(is)
+	return lines
+}
+
+// finish fills the gaps in the lines of a diff. Lines that say nothing but one cause become one, such as those of an
+// input with several lines.
+func (g gaps) finish(marked []Line) (lines []Line) {
+	if len(g.all) == 0 {
+		return marked
+	}
+
+	// last is the index of the latest line that only names a cause, unless another change has followed.
+	last := -1
+	lastCause := ""
+	for _, line := range marked {
+		cause := g.causeIn(line)
+		switch {
+		case line.Sign == " ":
+		case cause == "" && last >= 0 && !strings.ContainsFunc(line.Text, isLetterOrDigit):
+			continue // An empty line or a brace is a part of the same text.
+		case cause == "":
+			last = -1
+		case last >= 0 && cause == lastCause:
+			lines = lines[:last+1]
+			if lines[last].Sign != line.Sign && lines[last].Sign != "~" {
+				lines[last] = Line{"~", cause}
+			}
+			continue
+		default:
+			last = len(lines)
+			lastCause = cause
+		}
+		lines = append(lines, Line{line.Sign, g.fill(line.Text)})
+	}
+	return lines
+}
+
+// causeIn returns the cause of a changed line that says nothing else, and "" for other lines.
+func (g gaps) causeIn(line Line) string {
+	if line.Sign == "~" {
+		if onlyCause.MatchString(line.Text) {
+			return line.Text
+		}
+		return ""
+	}
+	if g.bare(line.Text) == "" {
+		return ""
+	}
+	return causeOf(nil, g.in(line.Text))
+}
+
+var onlyCause = regexp.MustCompile(`^(changes with |differs from |gets another checksum$|changes, but )`)
+
+func isLetterOrDigit(r rune) bool {
+	return r > '~' || ('0' <= r && r <= '9') || ('a' <= r && r <= 'z') || ('A' <= r && r <= 'Z')
+}

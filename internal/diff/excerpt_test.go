@@ -22,7 +22,7 @@ func TestLongLinesAreCutToWhatChanges(t *testing.T) {
 		"a long neighbour is cut":  {blob + "\n1", blob + "\n2", []string{" " + blob[:longLine] + "…", "-1", "+2"}},
 	} {
 		var got []string
-		for _, line := range (Change{}).Lines(strings.Split(test.before, "\n"), strings.Split(test.after, "\n")) {
+		for _, line := range (Change{}).lines(strings.Split(test.before, "\n"), strings.Split(test.after, "\n")) {
 			got = append(got, line.Sign+line.Text)
 		}
 		if diff := cmp.Diff(test.want, got); diff != "" {

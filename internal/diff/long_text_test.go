@@ -39,9 +39,9 @@ func TestBoundedLines(t *testing.T) {
 	} {
 		var want []Line
 		if test.ok {
-			want = Change{}.Lines(long, test.after)
+			want = Change{}.lines(long, test.after)
 		}
-		got, ok := Change{}.BoundedLines(long, test.after)
+		got, ok := Change{Before: long, After: test.after}.BoundedLines(func(side any) []string { return side.([]string) })
 		if diff := cmp.Diff(want, got); diff != "" || ok != test.ok {
 			t.Errorf("%s (ok: %v): %s", name, ok, diff)
 		}

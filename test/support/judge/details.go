@@ -31,6 +31,8 @@ type field struct {
 	lines         []diffLine
 	// abridged means that there are more changed lines.
 	abridged bool
+	// hidesText means that the field gets another value, of which the plan does not print all.
+	hidesText bool
 }
 
 // side is a value as decoded JSON. A mask is a string.
@@ -124,6 +126,11 @@ func (d *details) readPart(id ID, p passage) {
 		d.readReference(id, p.title)
 	case isField:
 		f.id = id
+		if parent, isHidden := strings.CutSuffix(f.path, hiddenKey); isHidden {
+			// Nothing is said about the map but that it changes.
+			f = hiddenField(parent)
+			f.id = id
+		}
 		d.fields = append(d.fields, f)
 	default:
 		d.unreadable = append(d.unreadable, id.String()+": "+p.title)
@@ -139,9 +146,13 @@ func readField(p passage) (f field, ok bool) {
 	for i := range text {
 		if rest, ok := strings.CutPrefix(text[i:], ": "); ok {
 			if before, after, ok := readSides(rest); ok {
-				return field{path: text[:i], before: before, after: after}, true
+				hidesText := isMasked(after.value) && hiddenText.MatchString(encoded(after.value))
+				return field{path: text[:i], before: before, after: after, hidesText: hidesText}, true
 			}
 		}
+	}
+	if found := hiddenChange.FindStringSubmatch(text); found != nil {
+		return hiddenField(found[1]), true
 	}
 	if found := verbOfField.FindStringSubmatch(text); found != nil {
 		hidden := side{value: maskedWord}
@@ -159,10 +170,17 @@ func readField(p passage) (f field, ok bool) {
 	return f, ok && len(p.lines) > 0
 }
 
+// hiddenField returns a change of which the plan prints neither side.
+func hiddenField(path string) field {
+	return field{path: path, before: side{value: maskedWord}, after: side{value: maskedWord}, hidesText: true}
+}
+
 func (f *field) readLine(line string) (ok bool) {
 	switch line += "  "[min(len(line), 2):]; {
 	case omittedDiff.MatchString(line):
 		f.abridged = true
+	case strings.HasPrefix(line, "~ "):
+		f.hidesText = true
 	case strings.Contains("+- ", line[:1]) && line[1] == ' ':
 		f.lines = append(f.lines, diffLine{sign: line[0], text: line[2:]})
 	default:

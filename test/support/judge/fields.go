@@ -14,7 +14,8 @@ func (t *trial) checkFields(c *component) {
 		t.report(noException, "this line of details cannot be read: %s", line)
 	}
 	for _, f := range c.details.fields {
-		if f.lines == nil && !f.after.absent && isMasked(f.after.value) || f.lines != nil && len(f.lines) == 0 {
+		showsNothing := f.lines == nil && !f.after.absent && isMasked(f.after.value) || f.lines != nil && len(f.lines) == 0
+		if showsNothing && !f.hidesText {
 			continue
 		}
 		f.id = c.withWholeName(f.id)
@@ -84,6 +85,8 @@ func (t *trial) checkField(c *component, f field, object States) {
 // claim says what a field should be.
 func (f field) claim() string {
 	switch {
+	case f.hidesText && len(f.texts("+-")) == 0:
+		return "that it gets another value"
 	case f.lines != nil:
 		return "that it gains " + encoded(f.texts("+")) + " and loses " + encoded(f.texts("-"))
 	case f.after.absent:
@@ -98,6 +101,8 @@ func (f field) wrongParts(was any, live place) []place {
 	list, isList := live.value.([]any)
 	_, isMap := live.value.(map[string]any)
 	switch {
+	case f.hidesText && reflect.DeepEqual(was, live.value):
+		follows = false
 	case f.lines == nil && f.after.absent:
 		return remainsOf(f.before.value, live)
 	case f.lines == nil && asksForDefault(f.after.value):

@@ -38,6 +38,10 @@ func (id ID) isNamed(other ID) bool {
 
 // mayBe reports whether a printed name can stand for another. A warning masks a word of a name that is also a password.
 func mayBe(printed, name string) bool {
+	// A generated Secret has a star for its hash of ten characters.
+	if stem, hasStar := strings.CutSuffix(printed, "-*"); hasStar && len(name) == len(stem)+11 {
+		return strings.HasPrefix(name, stem+"-")
+	}
 	if !strings.Contains(printed, maskedWord) {
 		return printed == name
 	}

@@ -73,8 +73,13 @@ var (
 	placeholder     = regexp.MustCompile(`^\([^()]*\)`)
 	addedBefore     = regexp.MustCompile(`^\(added by (.*)\)$`)
 	omittedDiff     = regexp.MustCompile(`^and \d+ more changed line`)
+	// hiddenText matches what stands for free text that may come from an input.
+	hiddenText = regexp.MustCompile(`\((from (values|set|post_build|source)\b|checksum\)|hidden text\))`)
+	// hiddenChange has the path of a field of which only hidden text changes.
+	hiddenChange = regexp.MustCompile(
+		`^(\..*?): (.* )?((changes with|differs from) (values|set|post_build|source).*|gets another checksum|changes, but the text is hidden)$`)
 	// mask matches what stands for a value, or for a part of it.
-	mask = regexp.MustCompile(`\((sensitive|write-only|ignored once created|generated|known after apply|[\d.]+ KiB, sha256:)`)
+	mask = regexp.MustCompile(hiddenText.String() + `|\((sensitive|write-only|ignored once created|generated|known after apply|[\d.]+ KiB, sha256:)`)
 	// ignoredPointer finds the last name in each pointer of the attribute "ignore_fields".
 	ignoredPointer = regexp.MustCompile(`/([^/"]*[^/"*\d][^/"]*)(?:/[*\d]+)*"`)
 )
@@ -86,6 +91,7 @@ const (
 	absentAfter   = "(removed)"
 	removedVerb   = "removed"
 	ignoredMask   = "(ignored once created)"
+	hiddenKey     = ".(hidden key)"
 	generatedName = "(generated)"
 	// ellipsis begins the rest of a long line, and stands for what an excerpt leaves out.
 	ellipsis = "…"

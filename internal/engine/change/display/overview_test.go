@@ -101,7 +101,7 @@ func TestEntryFields(t *testing.T) {
 		"rules have no positions":        {roleKey, "{rules: [{verbs: [V]}, {verbs: [V]}]}", ".rules"},
 	} {
 		c := changeOf(t, test.key, strings.ReplaceAll(test.manifest, "V", "old"), strings.ReplaceAll(test.manifest, "V", "new"))
-		if got := EntryFields(test.key, c.Before[test.key], c.After[test.key]); got != test.want {
+		if got := EntryFields(test.key, c.Before[test.key], c.After[test.key], diff.Privacy{}); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}

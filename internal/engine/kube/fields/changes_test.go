@@ -3,6 +3,8 @@ package fields
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
 )
 
 func TestWhichFieldsAnEntryNames(t *testing.T) {
@@ -17,7 +19,7 @@ func TestWhichFieldsAnEntryNames(t *testing.T) {
 		"the longest name":  {`{}`, `{"` + strings.Repeat("a", 99) + `":1}`, "." + strings.Repeat("a", 99)},
 		"a name is cut":     {`{}`, `{"` + strings.Repeat("a", 100) + `":1}`, "." + strings.Repeat("a", 99) + "…"},
 	} {
-		if got := JoinFirstFew(Changed(c.before, c.after)); got != c.want {
+		if got := JoinFirstFew(Changed(c.before, c.after, diff.Privacy{})); got != c.want {
 			t.Errorf("%s: got %q", name, got)
 		}
 	}

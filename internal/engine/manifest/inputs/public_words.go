@@ -8,7 +8,6 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -35,7 +34,7 @@ func (in *Set) AddPublicWords(words redact.Vocabulary, files spec.Files) {
 			words.Add(path)
 			// Beside inline files, only the charts and bases that they have fetched are public.
 			if _, isInline := inline[path]; !files.Inline || (inline != nil && !isInline) {
-				content, _ := memfs.Borrow(files.FS, path)
+				content, _ := fs.ReadFile(files.FS, path)
 				addWordsOfFile(words, content, maxArchiveDepth)
 			}
 		}

@@ -1,0 +1,193 @@
+package display
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// censorOfShop knows a source, a licence and a file that change, and a hook, a mode and an inline file that stay.
+func censorOfShop() *redact.Censor {
+	return redact.NewCensor(func() (redact.Vocabulary, []redact.Input) {
+		public := redact.Vocabulary{}
+		public.Add("--serve --h2c --licence --port=8080 9090 workers 4 8 info https://chat.example.com/in/ a conf spec peers key pin",
+			"value password: changeme")
+		version := func(licence, outputs string) []redact.Input {
+			inputs := redact.InputsIn("values", map[string]any{"licence": licence, "outputs": outputs, "hook": "tok-4711", "mode": "password"})
+			return append(inputs, redact.Input{Name: `source.files["app.yaml"]`, Text: "door: 90417263", Kind: redact.Document})
+		}
+		return public, redact.JoinInputs(
+			version("amber-Heron-31", "Host elastic\nRetry never"), version("violet-Otter-58", "Host search\n\nRetry five\nTls strict"))
+	})
+}
+
+func TestDetailsOfFreeText(t *testing.T) {
+	t.Parallel()
+	sum := func(digit string) string { return strings.Repeat(digit+"f", 32) }
+	for name, test := range map[string]struct {
+		before, after string
+		edited        bool
+		want          string
+	}{
+		"the source's own text": {before: "{args: [--port=8080]}", after: "{args: [--port=9090]}", want: `.args: ["--port=8080"] -> ["--port=9090"]`},
+		"a plain field":         {before: "{image: amber-Heron-31}", after: "{image: b}", want: `.image: "amber-Heron-31" -> "b"`},
+		"an input changes": {
+			before: "{data: {a: amber-Heron-31}}", after: "{data: {a: violet-Otter-58}}",
+			want: ".data.a: changes with values.licence",
+		},
+		"it is a part of an item": {
+			before: "{args: [--serve, --licence=amber-Heron-31]}", after: "{args: [--serve, --licence=violet-Otter-58]}",
+			want: `.args: "--licence=…" changes with values.licence`,
+		},
+		"beside a change of the source": {
+			before: "{args: [--serve, --licence=amber-Heron-31, tok-4711]}", after: "{args: [--serve, --licence=violet-Otter-58, --h2c, tok-4711]}",
+			want: `.args:
+      "--serve"
+    ~ "--licence=…" changes with values.licence
+    + "--h2c"
+      (from values.hook)`,
+		},
+		"an input arrives": {before: "{data: {a: info}}", after: "{data: {a: tok-4711}}", want: `.data.a: "info" -> (from values.hook)`},
+		"an inline text leaves": {
+			before: `{data: {door: "90417263"}}`, after: "{data: {}}",
+			want: `.data.door: (from source.files["app.yaml"]) -> (removed)`,
+		},
+		"several lines have one cause": {
+			before: `{data: {conf: "workers 4\n--serve\n  Host elastic\n  Retry never\n"}}`,
+			after:  `{data: {conf: "workers 8\n--serve\n  Host search\n\n  Retry five\n  Tls strict\n"}}`,
+			want: `.data.conf:
+    - workers 4
+    + workers 8
+      …
+    ~ changes with values.outputs`,
+		},
+		"a checksum": {
+			before: "{data: {a: " + sum("1") + "}}", after: "{data: {a: " + sum("2") + "}}",
+			want: ".data.a: gets another checksum",
+		},
+		"an encoded input": {before: "{data: {a: YW1iZXI=}}", after: "{data: {a: dmlvbGV0}}", want: ".data.a: changes, but the text is hidden"},
+		"the digest of a long text": {
+			before: `{data: {a: "` + fields.Elide("amber") + `"}}`, after: `{data: {a: "` + fields.Elide("violet") + `"}}`,
+			want: ".data.a: changes, but the text is hidden",
+		},
+		"a secret was rotated by hand": {
+			before: "{data: {a: https://chat.example.com/in/typed9}}", after: "{data: {a: https://chat.example.com/in/tok-4711}}", edited: true,
+			want: `.data.a: "https://chat.example.com/in/…" differs from values.hook`,
+		},
+		"the source's own text was edited": {
+			before: "{env: [{name: B, value: tok-4711}, {name: A, value: trace}]}", after: "{env: [{name: A, value: info}, {name: B, value: tok-4711}]}",
+			edited: true,
+			want:   `.env[A].value: "trace" -> "info"`,
+		},
+		"it got an input by hand": {
+			before: "{data: {a: trace tok-4711}}", after: "{data: {a: info}}", edited: true,
+			want: `.data.a: "trace (from values.hook)" -> "info"`,
+		},
+		"the old side is of unknown origin": {before: "{data: {a: trace}}", after: "{data: {a: info}}", want: `.data.a: (hidden text) -> "info"`},
+		"an input is a key": {
+			before: "{data: {amber-Heron-31: info}}", after: "{data: {violet-Otter-58: info}}",
+			want: ".data.(hidden key): changes, but the text is hidden",
+		},
+		"an input names an item": {
+			before: "{apiVersion: a.b/v1, peers: [{key: tok-4711, pin: 4}]}", after: "{apiVersion: a.b/v1, peers: [{key: tok-4711, pin: 8}]}",
+			want: ".peers[0].pin: 4 -> 8",
+		},
+		"an input is the key of a password": {
+			before: `{data: {a: "info"}}`, after: `{data: {a: "password=changeme"}}`,
+			want: `.data.a: "info" -> "(from values.mode)=(sensitive)"`,
+		},
+	} {
+		c := changeOf(t, "A/a", test.before, test.after)
+		free := diff.FreeText{Censor: censorOfShop()}
+		if test.edited {
+			free.Manifest = parsed(t, test.after).Object
+		}
+		c.Privacy = func(string) diff.Privacy { return diff.Privacy{FreeText: free} }
+
+		got := strings.TrimLeft(strings.TrimPrefix(Details(c, false), "A/a"), ":\n ")
+		if diff := cmp.Diff(test.want+"\n", got); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}
+
+func TestLongTextsReferToInputs(t *testing.T) {
+	t.Parallel()
+	text := func(workers, licence string) string {
+		return strings.Repeat("--serve\n", 2000) + "workers " + workers + "\ninfo\nlicence: " + licence + "\n"
+	}
+	before, after := text("4", "amber-Heron-31"), text("8", "violet-Otter-58")
+	c := changeOf(t, "A/a", `{data: {conf: "`+fields.Elide(before)+`"}}`, `{data: {conf: "`+fields.Elide(after)+`"}}`)
+	c.LongTexts = map[string]string{fields.Elide(before): before, fields.Elide(after): after}
+	c.Privacy = func(string) diff.Privacy { return diff.Privacy{FreeText: diff.FreeText{Censor: censorOfShop()}} }
+
+	want := "A/a\n  .data.conf:\n    - workers 4\n    + workers 8\n      …\n    ~ licence: … changes with values.licence\n"
+	if diff := cmp.Diff(want, Details(c, false)); diff != "" {
+		t.Error(diff)
+	}
+}
+
+// A guessed password hides only its own line, and the other lines still follow the rule for free text.
+func TestLinesBesideAGuessedPasswordReferToInputs(t *testing.T) {
+	t.Parallel()
+	c := changeOf(t, "A/a", `{data: {conf: "a hunter2\nworkers 4\nlicence: amber-Heron-31\n"}}`,
+		`{data: {conf: "a hunter2\nworkers 8\nlicence: violet-Otter-58\n"}}`)
+	c.Privacy = func(string) diff.Privacy {
+		return diff.Privacy{WithoutGuesses: redact.New("hunter2").Redact, FreeText: diff.FreeText{Censor: censorOfShop()}}
+	}
+
+	want := "A/a\n  .data.conf:\n    - workers 4\n    + workers 8\n    ~ licence: … changes with values.licence\n"
+	if diff := cmp.Diff(want, Details(c, false)); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestOverviewAndEntriesPrintNoInput(t *testing.T) {
+	t.Parallel()
+	const key = "Feed.a.b/orders"
+	c := changeOf(t, key, "{apiVersion: a.b/v1, spec: {pin: 90417263, workers: 4, peers: [{key: tok-4711, a: 1}]}}",
+		"{apiVersion: a.b/v1, spec: {pin: 55512345, workers: 8, peers: [{key: tok-4711, a: 2}]}}")
+	c.Privacy = func(string) diff.Privacy { return diff.Privacy{FreeText: diff.FreeText{Censor: censorOfShop()}} }
+
+	got := strings.Join(overview.Of(c, overview.Order{}), "\n")
+	if !strings.Contains(got, "pin, workers 4 -> 8") {
+		t.Errorf("the overview must name the PIN without its values:\n%s", got)
+	}
+
+	withInputs := component.Hidden{Inputs: func() []redact.Input { return nil }}
+	for want, hidden := range map[string]component.Hidden{".spec.peers[0].a": withInputs, ".spec.peers[tok-4711].a": {}} {
+		if got := EntryFields(key, c.Before[key], c.After[key], hidden.PathPrivacy()); !strings.HasPrefix(got, want) {
+			t.Errorf("got the entry %q, want %q", got, want)
+		}
+	}
+}
+
+func TestWarningsReferToInputs(t *testing.T) {
+	t.Parallel()
+	view := ViewOf(component.OwnerLabels{}, &decide.Change{Want: &component.Want{}, Privacy: diff.Privacy{FreeText: diff.FreeText{Censor: censorOfShop()}}})
+	live := parsed(t, "{data: {a: typed9, added: info, pin: amber-Heron-31}}")
+
+	want := []string{
+		"     .data.a: differs from values.hook",
+		`     .data.added: "info" -> (removed)`,
+		"     .data.pin: (from values.licence) -> (removed)",
+	}
+	if diff := cmp.Diff(want, view.Differences(live, parsed(t, "{data: {a: tok-4711}}"))); diff != "" {
+		t.Error(diff)
+	}
+
+	for field, want := range map[string]bool{"a": true, "added": false, "pin": false} {
+		if got := view.HidesLiveText(fieldpath.NewSet(fieldpath.MakePathOrDie("data", field)), live); got != want {
+			t.Errorf("%s hides live text: %v", field, got)
+		}
+	}
+}

@@ -5,4 +5,5 @@
 // sides of a field if one of them is secret. A secret that is only guessed can hide just its line of a text.
 //
 // compare.go decides which fields differ, and privacy.go which of their values are printed.
+// free_fields.go says which fields are free text, free_text.go covers them, and gaps.go words their lines.
 package diff

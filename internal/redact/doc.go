@@ -1,5 +1,10 @@
 // Package redact finds secrets in texts, and removes them. The provider and the report share it.
 //
+// # Ordinary inputs
+//
+// Terraform does not tell a provider which inputs are sensitive. So free text prints a word only if the source has it;
+// see [Censor]. Messages have other words, so [Quotes] searches them for the inputs.
+//
 // # Guessed secrets
 //
 // A guess never changes "objects". What looks like a secret in a component's Secrets is only hidden when it is
@@ -13,6 +18,8 @@
 //
 // # Where to look
 //
+//   - What is printed of free text? free_text.go, inputs.go, vocabulary.go, diff/free_fields.go.
+//   - Which inputs and hashes does a message hide? quotes.go, hashed_names.go.
 //   - What looks like a secret in a Secret? secret_data.go, words.go.
 //   - What looks like a password in any text? passwords.go, setting_value.go, random_words.go,
 //     diff/passwords.go.

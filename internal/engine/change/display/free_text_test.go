@@ -186,7 +186,8 @@ func TestWarningsReferToInputs(t *testing.T) {
 	}
 
 	for field, want := range map[string]bool{"a": true, "added": false, "pin": false} {
-		if got := view.HidesLiveText(fieldpath.NewSet(fieldpath.MakePathOrDie("data", field)), live); got != want {
+		edited := fieldpath.NewSet(fieldpath.MakePathOrDie("data", field), fieldpath.MakePathOrDie("data", "pin"))
+		if got := view.HidesLiveText(edited, live); got != want {
 			t.Errorf("%s hides live text: %v", field, got)
 		}
 	}

@@ -24,9 +24,10 @@ var (
 	// plainField matches the fields of a custom resource that mean the same as in the built-in kinds.
 	plainField = regexp.MustCompile(`(^|/)(apiVersion|kind|name|namespace|image|imageName|version|type|schedule|replicas|` +
 		`host|hosts|hostname|hostnames|dnsNames|port|containerPort|targetPort|protocol|size|storage|storageClass|mountPath|` +
-		`\w+(Policy|ClassName|AccountName)|secretName|\w+Refs?/(key|group|apiGroup))$`)
+		`\w+(Policy|ClassName|AccountName)|secretName|\w+Refs?/(key|group|apiGroup)|` +
+		`resources/(limits|requests)/.+|(limits|requests)/(cpu|memory))$`)
 	// plainParent matches the fields in which everything is a name, a quantity or a choice.
-	plainParent = regexp.MustCompile(`^(limits|requests|\w*[sS]elector|affinity|tolerations|securityContext|openAPIV3Schema)$`)
+	plainParent = regexp.MustCompile(`^(\w*[sS]elector|affinity|tolerations|securityContext|openAPIV3Schema)$`)
 )
 
 // freeFields tells which fields of one object are free text, which can hold a secret.

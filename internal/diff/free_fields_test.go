@@ -23,7 +23,7 @@ func TestWhichFieldsAreFreeText(t *testing.T) {
 		"rbac.authorization.k8s.io/v1": {"rules/0/verbs/0": false, "subjects/0/name": false},
 		"db.example.com/v1": {
 			"spec/dsn": true, "spec/serverRef/login": true, "spec/tokenRef/token": true, "spec/peers/0/key": true,
-			"spec/parameters/host": true,
+			"spec/parameters/host": true, "spec/requests/0/headers/token": true,
 
 			"spec/serverRef/name": false, "spec/tokenRef/key": false, "spec/image": false, "spec/server/host": false,
 			"spec/resources/requests/cpu": false, "spec/storage/size": false, "metadata/name": false,

@@ -216,8 +216,9 @@ func withGaps(text string, inputs []occurrence) Line {
 }
 
 var (
-	// beforeValue matches a line up to where a value begins: after the last "=" or ": ", or else after the indentation.
-	beforeValue = regexp.MustCompile(`^(.*(= *|: +)|\s*(- +)?)`)
+	// beforeValue matches a line up to where a value begins: after the "=" or ": " of the last key, or else after the
+	// indentation. Such a sign without a key is a part of the value.
+	beforeValue = regexp.MustCompile(`^(.*\w["']? *(= *|: +)|\s*(- +)?)`)
 	checksum    = regexp.MustCompile(`^"?([0-9a-f]{32}|[0-9a-f]{40}|[0-9a-f]{64}|[0-9a-f]{128})"?,?$`)
 )
 

@@ -60,6 +60,7 @@ func TestFreeTextShowsOnlyPublicWords(t *testing.T) {
 		"an input within a word":           {"-pamber-Heron-31", "(hidden text)"},
 		"an encoded input":                 {"  - api_url: YW1iZXI=", "  - api_url: (hidden text)"},
 		"signs beside a private word":      {"--licence=!?info/zzz!?", "--licence=(hidden text)"},
+		"signs that follow no key":         {"--licence===!=zzz", "--licence=(hidden text)"},
 		"all that follows it":              {"--port=8080 --licence=zzz --level=info", "--port=8080 --licence=(hidden text)"},
 		"an input before it":               {"--level=debug --licence=zzz", "--level=(from values.level) --licence=(hidden text)"},
 		"a checksum":                       {strings.Repeat("0f", 32), "(checksum)"},

@@ -62,6 +62,8 @@ type Set struct {
 	reads map[string]string
 	// publicReads are the values and variables from files of the source and from ConfigMaps.
 	publicReads []any
+	// hiddenValues are those of the secret layers, of which only the keys are public.
+	hiddenValues []any
 }
 
 // Read reads what the component refers to, and merges the values: those of values_files and values_from
@@ -99,6 +101,7 @@ func (r *Reader) Read(ctx context.Context, comp component.Component) (*Set, erro
 		in.notePublic(fileLayers)
 	}
 	layers := layersOf(comp.Content, append(fileLayers, clusterLayers...)...)
+	in.noteHidden(layers)
 	if err := in.merge(layers); err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // AddPublicWords adds the words that reach a rendering without passing through Terraform's arguments: those of the
-// source's files and their paths, of values files, and of ConfigMaps.
+// source's files and their paths, of values files, and of ConfigMaps. The keys of secret values count, too.
 //
 // It skips what it cannot read. A plan then hides more, which is safe.
 func (in *Set) AddPublicWords(words redact.Vocabulary, files spec.Files) {
@@ -26,6 +26,12 @@ func (in *Set) AddPublicWords(words redact.Vocabulary, files spec.Files) {
 	for at, leaf := range jsonvalue.Leaves(in.publicReads) {
 		words.Add(at[1:]...)
 		words.Add(fmt.Sprint(leaf))
+	}
+
+	for _, input := range redact.InputsIn("", in.hiddenValues) {
+		if input.Kind == redact.Key {
+			words.Add(input.Text)
+		}
 	}
 
 	inline, _ := in.Source.(source.Files)
@@ -47,6 +53,15 @@ func (in *Set) notePublic(layers []layer) {
 	for _, l := range layers {
 		if !l.isHidden() {
 			in.publicReads = append(in.publicReads, l.ownValues())
+		}
+	}
+}
+
+// noteHidden keeps the values of the secret layers, whose keys a template can write into objects.
+func (in *Set) noteHidden(layers []layer) {
+	for _, l := range layers {
+		if l.isHidden() {
+			in.hiddenValues = append(in.hiddenValues, l.ownValues())
 		}
 	}
 }

@@ -30,9 +30,10 @@ func TestPublicWordsOfASource(t *testing.T) {
 		inline bool
 		want   map[string]bool
 	}{
-		"a folder":     {want: map[string]bool{"written": true, "packed": true, "logo": true, "binary": false}},
-		"inline files": {Set{Source: source.Files{"app.yaml": "written"}}, true, map[string]bool{"written": false, "packed": true}},
-		"a ConfigMap":  {Set{publicReads: []any{map[string]any{"region": "north"}}}, false, map[string]bool{"region": true, "north": true}},
+		"a folder":      {want: map[string]bool{"written": true, "packed": true, "logo": true, "binary": false}},
+		"inline files":  {Set{Source: source.Files{"app.yaml": "written"}}, true, map[string]bool{"written": false, "packed": true}},
+		"secret values": {Set{hiddenValues: []any{map[string]any{"region": "north"}}}, false, map[string]bool{"region": true, "north": false}},
+		"a ConfigMap":   {Set{publicReads: []any{map[string]any{"region": "north"}}}, false, map[string]bool{"region": true, "north": true}},
 	} {
 		words := redact.Vocabulary{}
 		test.in.AddPublicWords(words, spec.Files{FS: files, Inline: test.inline})

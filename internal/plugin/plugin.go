@@ -35,7 +35,7 @@ var ErrNotReady = errors.New("the component is not ready")
 func (p *Plugin) print(lines ...string) {
 	for _, line := range lines {
 		// A reader that has gone away ends the process by a signal.
-		_, _ = fmt.Fprintln(p.Out, p.Access.Clean(line))
+		_, _ = fmt.Fprintln(p.Out, p.Access.Secrets.Clean(line))
 	}
 }
 
@@ -68,7 +68,7 @@ func (p *Plugin) clean(value any) any {
 			v[i] = p.clean(item)
 		}
 	case string:
-		return p.Access.Clean(v)
+		return p.Access.Secrets.Clean(v)
 	}
 	return value
 }
@@ -103,7 +103,7 @@ func (p *Plugin) printTable(rows [][]string) error {
 
 // oneLine returns a masked text without tabs and line breaks.
 func (p *Plugin) oneLine(text string) string {
-	return strings.NewReplacer("\n", " ", "\t", " ").Replace(p.Access.Clean(text))
+	return strings.NewReplacer("\n", " ", "\t", " ").Replace(p.Access.Secrets.Clean(text))
 }
 
 // Describe returns the text of an error, with the title of each of its problems.

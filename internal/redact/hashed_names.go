@@ -17,6 +17,9 @@ var (
 	nameOrCommand = regexp.MustCompile(`kubectl [a-z-]+ .*|[a-z0-9.-]+-[2456789bcdfghkmt]{10}\b`)
 )
 
+// IsHashedSecret reports whether the key of an object is that of a Secret with such a name.
+func IsHashedSecret(key string) bool { return hashedKey.MatchString(key) }
+
 // Add notes the Secrets with a hash among the keys of some objects.
 func (h HashedNames) Add(keys iter.Seq[string]) {
 	for key := range keys {
@@ -36,7 +39,7 @@ func (h HashedNames) Hide(text string) string {
 	}
 
 	const hashLength = 10
-	return nameOrCommand.ReplaceAllStringFunc(text, func(found string) string {
+	text = nameOrCommand.ReplaceAllStringFunc(text, func(found string) string {
 		for name := range h {
 			if strings.HasSuffix(found, name) && !strings.HasPrefix(found, "kubectl ") {
 				return found[:len(found)-hashLength] + "*"
@@ -44,6 +47,13 @@ func (h HashedNames) Hide(text string) string {
 		}
 		return found
 	})
+
+	// A reference that follows its Secret would seem to stay the same.
+	for name := range h {
+		starred := `"` + name[:len(name)-hashLength] + `*"`
+		text = strings.ReplaceAll(text, starred+" -> "+starred, starred+" gets another hash")
+	}
+	return text
 }
 
 // HideHashes makes [Redactor.Clean] and [Redactor.RedactOutsideNames] hide the [HashedNames] among some keys.

@@ -113,7 +113,7 @@ func TestDetailsHaveNoHashOfASecret(t *testing.T) {
 
 	actions, _ := p.Actions(false)
 	details, _ := p.Details(false)
-	if want := "Secret/shop/login-*: to add\n" + entryKey + `: .data.a: "login-*" -> "login-*"` + "\n"; actions+details != want {
+	if want := "Secret/shop/login-*: to add\n" + entryKey + `: .data.a: "login-*" gets another hash` + "\n"; actions+details != want {
 		t.Errorf("got %s", actions+details)
 	}
 }

@@ -93,7 +93,10 @@ func (s *story) textsWithSecrets(cases []secretCase, random *rand.Rand) map[stri
 	}
 
 	s.configureSecretCases(cases, "last")
-	texts := map[string]string{"report": s.reportOfPlan("text")}
+	// The warnings in the report have the order in which Terraform has finished the components.
+	paragraphs := strings.Split(strings.TrimSpace(s.reportOfPlan("text")), "\n\n")
+	slices.Sort(paragraphs)
+	texts := map[string]string{"report": strings.Join(paragraphs, "\n\n")}
 	s.addPlannedTexts(texts)
 	s.addWarnings(texts)
 

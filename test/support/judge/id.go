@@ -36,6 +36,12 @@ func (id ID) isNamed(other ID) bool {
 	return id.Kind == other.Kind && (mayBe(id.Name, other.Name) || mayBe(other.Name, id.Name)) && sameNamespace
 }
 
+// isListedAs reports whether an entry of object_list names an object.
+func (id ID) isListedAs(entry ID) bool {
+	isSame := id.Group == entry.Group && id.Kind == entry.Kind && id.Namespace == entry.Namespace
+	return isSame && mayBe(entry.Name, id.Name)
+}
+
 // mayBe reports whether a printed name can stand for another. A warning masks a word of a name that is also a password.
 func mayBe(printed, name string) bool {
 	// A generated Secret has a star for its hash of ten characters.

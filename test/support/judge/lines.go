@@ -107,6 +107,7 @@ func hasExcerpt(text, line string) bool {
 		return true
 	}
 	line, _, _ = strings.Cut(strings.TrimPrefix(line, ellipsis), ellipsis)
+	line, _, _ = strings.Cut(line, "-*") // It stands for the hash of a generated Secret.
 	line, _, _ = strings.Cut(line, `\u`) // It stands for a character that cannot be seen.
 	return strings.Contains(squeeze(text), squeeze(line))
 }

@@ -64,12 +64,12 @@ func (t *trial) checkObjectList(c *component, entries []entry) {
 	}
 
 	for _, id := range ending {
-		if t.cluster.Writes().on(id).have(Deletes) && !slices.Contains(c.removedObjects, id) {
+		if t.cluster.Writes().on(id).have(Deletes) && !slices.ContainsFunc(c.removedObjects, id.isListedAs) {
 			t.report(noException, "%s was deleted with its component, but object_list does not name it", id)
 		}
 	}
 	for _, id := range c.removedObjects {
-		if !slices.Contains(ending, id) {
+		if !slices.ContainsFunc(ending, func(object ID) bool { return object.isListedAs(id) }) {
 			t.report(noException, "object_list gives %s a minus, but it is no object of a deleted component", id)
 		}
 	}

@@ -49,7 +49,7 @@ func isSpelled(live, shown any) bool {
 	if live == nil {
 		return shown == false || shown == json.Number("0")
 	}
-	if want == fmt.Sprint(live) {
+	if mayBe(want, fmt.Sprint(live)) {
 		return true
 	}
 	quantity, err := resource.ParseQuantity(want)

@@ -74,10 +74,11 @@ var (
 	addedBefore     = regexp.MustCompile(`^\(added by (.*)\)$`)
 	omittedDiff     = regexp.MustCompile(`^and \d+ more changed line`)
 	// hiddenText matches what stands for free text that may come from an input.
-	hiddenText = regexp.MustCompile(`\((from (values|set|post_build|source)\b|checksum\)|hidden text\))`)
+	hiddenText = regexp.MustCompile(`\((from (values|set|set_list|post_build|source)\b|checksum\)|hidden text\))`)
 	// hiddenChange has the path of a field of which only hidden text changes.
 	hiddenChange = regexp.MustCompile(
-		`^(\..*?): (.* )?((changes with|differs from) (values|set|post_build|source).*|gets another checksum|changes, but the text is hidden)$`)
+		`^(\..*?): (.* )?((changes with|differs from) (values|set|post_build|source).*|` +
+			`gets another (checksum|hash)|changes, but the text is hidden)$`)
 	// mask matches what stands for a value, or for a part of it.
 	mask = regexp.MustCompile(hiddenText.String() + `|\((sensitive|write-only|ignored once created|generated|known after apply|[\d.]+ KiB, sha256:)`)
 	// ignoredPointer finds the last name in each pointer of the attribute "ignore_fields".

@@ -41,6 +41,9 @@ func (c *Change) readRemovedEdits(details string) {
 		if match[1] != "" {
 			key = match[1]
 		}
+		if whole := printedAs(key, slices.Collect(maps.Keys(c.After))); len(whole) > 0 {
+			key = whole[0]
+		}
 		c.RemovedEdits[key] = append(c.RemovedEdits[key], RemovedEdit{Path: match[2], By: match[3]})
 	}
 }

@@ -19,6 +19,7 @@
 // # Where to look
 //
 //   - What is printed of free text? free_text.go, inputs.go, vocabulary.go, diff/free_fields.go.
+//   - What differs in the report? without_source.go, report/free_text.go.
 //   - Which inputs and hashes does a message hide? quotes.go, hashed_names.go.
 //   - What looks like a secret in a Secret? secret_data.go, words.go.
 //   - What looks like a password in any text? passwords.go, setting_value.go, random_words.go,

@@ -24,6 +24,8 @@ type Censor struct {
 	written Vocabulary
 	values  finder
 	owners  map[string]owner
+	// unmarked is nil unless the Censor is from [NewCensorWithoutSource].
+	unmarked map[string]bool
 
 	mu    sync.Mutex
 	lines map[string][]Line
@@ -91,7 +93,7 @@ func (c *Censor) mentions(variable string) bool {
 // ShowsKey reports whether the key of a map may be printed. Besides public words, it can have the names in inline files.
 func (c *Censor) ShowsKey(key string) bool {
 	c.prepare()
-	return hasAllWords(key, c.public) || (readsLikeName(key) && hasAllWords(key, c.public, c.written))
+	return hasAllWords(key, c.public) || (readsLikeName(key) && (c.lacksSource() || hasAllWords(key, c.public, c.written)))
 }
 
 // longestStoredWord keeps certificates and the like out of [Censor.PublicWords].
@@ -176,7 +178,7 @@ func (c *Censor) Lines(text string) []Line {
 	defer c.mu.Unlock()
 	lines, isKnown := c.lines[text]
 	if !isKnown {
-		lines = linesOf(text, c.censored)
+		lines = linesOf(text, func(line string) Line { return c.withUnmarkedValue(c.censored(line)) })
 		c.lines[text] = lines
 	}
 	return lines

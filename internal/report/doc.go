@@ -8,12 +8,16 @@
 //
 // # When values are hidden
 //
+// If Terraform marks an ordinary argument, such as "values", as sensitive, free text shows only the words of "details"
+// and of the inputs without a mark (free_text.go). The same holds for the existing objects after a failed or suspended
+// apply.
+//
 // "details" names the fields that repeat a value of a Secret, in lines such as "ConfigMap/shop/web: gets a
 // secret at /data/url". If "details" is unknown, the report prints no values of a component with Secrets. In
 // a replacement, it prints none of the existing objects.
 //
-// For strings above 8 KiB, the report's objects show only digests if Terraform marks an ordinary argument,
-// such as "values", as sensitive.
+// For strings above 8 KiB, a saved plan has only digests. The report quotes the lines of "details", which refer to
+// inputs instead of showing them. It quotes nothing if Terraform marks an ordinary argument.
 //
 // The report prints no values of fields during the takeover of a Helm release. Neither does it if a provider
 // block sets "plan_details" to "fields", or to anything but a literal.

@@ -1,46 +1,178 @@
 package report
 
 import (
+	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 func TestFreeTextBesideAMarkedInput(t *testing.T) {
-	const data = `"data":{"a":"7wLx18qZ","b":"harmless","c":"--serve","d":"unprinted"}`
-	const inputs = `values: {a: Zq81xLw7, b: harmless}, details: 'A/a: .data.c: (none) -> "--serve"'`
-	for name, test := range map[string]struct {
-		marks        string
-		shown, lacks []string
-	}{
-		"without a mark":    {marks: "", shown: []string{"7wLx18qZ", "harmless", "--serve", "unprinted"}},
-		"with a mark":       {"values: {a: true}", []string{"harmless", "--serve", "(hidden text)"}, []string{"7wLx18qZ", "unprinted"}},
-		"an unset argument": {marks: "set: true", shown: []string{"7wLx18qZ", "unprinted"}},
+	// k9Xv2mQp is what a template has made of the secret. No search finds it.
+	const mixed = `"a":"k9Xv2mQp","b":"harmless","c":"--serve","d":"unprinted"`
+	const values, mark = "values: {a: Zq81xLw7, b: harmless}", "values: {a: true}"
+	const details = `, details: 'A/a: .data.c: (none) -> "--serve"'`
+	for name, test := range map[string]struct{ data, inputs, marks, shown, lacks string }{
+		"without a mark":    {mixed, values + details, "", "k9Xv2mQp harmless --serve unprinted", ""},
+		"with a mark":       {mixed, values + details, mark, "harmless --serve (hidden", "k9Xv2mQp unprinted"},
+		"an unset argument": {mixed, values, "set: true", "k9Xv2mQp unprinted", ""},
+		"a marked address of the source": {
+			mixed, "source: {git: {url: Zq81xLw7}}", "source: {git: {url: true}}", "k9Xv2mQp unprinted", "",
+		},
+		"a marked source":          {mixed, "source: {files: {a: Zq81xLw7}}", "source: true", "", "k9Xv2mQp"},
+		"a marked entry of set":    {mixed, "set: [{value: harmless}, {value: Zq81xLw7}]", "set: [{}, {value: true}]", "harmless", "k9Xv2mQp"},
+		"a marked list":            {mixed, "set_list: [{value: [Zq81xLw7]}]", "set_list: true", "", "k9Xv2mQp"},
+		"a marked patch":           {mixed, "post_build: {patch: [{patch: Zq81xLw7}]}", "post_build: {patch: [{patch: true}]}", "", "k9Xv2mQp"},
+		"a file beside the secret": {mixed, `values: ["b: harmless", {a: Zq81xLw7}]`, "values: [false, {a: true}]", "harmless", "k9Xv2mQp"},
+		"a file with escapes": {
+			`"a":"first\nsecond"`, `values: ['{"b":"first\nsecond"}', {a: Zq81xLw7}]`, "values: [false, {a: true}]", "first second", "hidden",
+		},
+		"an input after unknown words": {
+			`"a":"--tone=harmless","b":"tone: \"harmless\"","c":"Tone harmless;"`, values, mark, `=harmless \"harmless\" harmless;`, "tone Tone",
+		},
+		"an input inside a secret": {`"a":"k9Xv=harmless 2mQp"`, values, mark, "", "k9Xv harmless 2mQp"},
+		"a secret before an input": {`"a":"k9Xv2mQp harmless"`, values, mark, "harmless", "k9Xv2mQp"},
+		"a host that details print": {
+			`"a":"VAULT-PLUM.EXAMPLE"`, "values: {a: vault-plum.example}, details: 'A/a: .host: vault-plum.example'", mark, "", "PLUM",
+		},
+		"sensitive details": {mixed, values + details, mark + ", details: true", "harmless", "--serve"},
+		"a key":             {`"k9Xv2mQp":"harmless","app.conf":"harmless"`, values, mark, "app.conf key)", "k9Xv2mQp"},
 	} {
-		text := reportOf(t, data, inputs, test.marks, "", false).Markdown(CommentLimit)
-		for _, want := range test.shown {
-			if !strings.Contains(text, want) {
-				t.Errorf("%s: the report lacks %s:\n%s", name, want, text)
+		t.Run(name, func(t *testing.T) {
+			r := reportOf(t, `"data":{`+test.data+"}", test.inputs, test.marks, "", false)
+			for _, want := range strings.Fields(test.shown) {
+				if text := r.Markdown(CommentLimit); !strings.Contains(text, want) {
+					t.Errorf("the report lacks %s:\n%s", want, text)
+				}
 			}
+			for _, secret := range strings.Fields(test.lacks) {
+				if text := r.Markdown(CommentLimit) + r.Text(); strings.Contains(text, secret) {
+					t.Errorf("the report has %s:\n%s", secret, text)
+				}
+			}
+		})
+	}
+}
+
+// updateOf returns the report about a ConfigMap whose data changes. edit completes the states and their marks.
+func updateOf(t *testing.T, was, is string, edit func(change, before, after map[string]any)) *Report {
+	t.Helper()
+	const id = "ConfigMap/shop/web"
+	before := state(texts{id: "created (1)"}, texts{id: `{"data":{` + was + "}}"})
+	after := state(texts{id: "updated (2)"}, texts{id: `{"data":{` + is + "}}"})
+	change := map[string]any{"before": before, "after": after}
+	edit(change, before, after)
+	return planOf(t, []string{"update"}, change)
+}
+
+func TestFormerInputsAreHidden(t *testing.T) {
+	marks := map[string]any{"values": true}
+	for name, test := range map[string]struct {
+		edit    func(change, before, after map[string]any)
+		isShown bool
+	}{
+		"nothing is marked":     {func(_, before, _ map[string]any) { before["status"] = "Ready" }, true},
+		"the input is removed":  {func(change, _, _ map[string]any) { change["before_sensitive"] = marks }, false},
+		"the apply has failed":  {func(_, before, _ map[string]any) { before["status"] = "Error" }, false},
+		"the component resumes": {func(_, before, _ map[string]any) { before["status"] = "Suspended" }, false},
+		"the input gets a mark": {func(change, before, _ map[string]any) {
+			before["values"] = "zq81xlw7"
+			change["after_sensitive"] = marks
+		}, false},
+	} {
+		text := updateOf(t, `"a":"ZQ81XLW7"`, `"a":"shop"`, test.edit).Markdown(CommentLimit)
+		if strings.Contains(text, "ZQ81XLW7") != test.isShown || !strings.Contains(text, `+ "shop"`) {
+			t.Errorf("%s: expected the new value, and the old one: %v\n%s", name, test.isShown, text)
 		}
-		for _, secret := range test.lacks {
-			if strings.Contains(text, secret) {
-				t.Errorf("%s: the report has %s:\n%s", name, secret, text)
+	}
+}
+
+func TestASummaryNamesNoHiddenKey(t *testing.T) {
+	r := updateOf(t, `"a":"1"`, `"a":"1","k9Xv2mQp":"1"`, func(change, _, after map[string]any) {
+		after["changes"] = texts{"ConfigMap/shop/web": "updated (2): .data.k9Xv2mQp"}
+		change["after_sensitive"] = map[string]any{"values": true}
+	})
+	if text := r.Markdown(CommentLimit) + page(t, r) + r.Text(); strings.Contains(text, "k9Xv") || !strings.Contains(text, "hidden key") {
+		t.Errorf("expected a hidden key:\n%s", text)
+	}
+}
+
+// The search for passwords needs the words that a mark hides. Each password here is an input without a mark.
+func TestAMarkRevealsNoPassword(t *testing.T) {
+	for _, text := range []string{
+		"--password=Zq81xLw7", "db.password: Zq81xLw7", `level: 1\npassword: Zq81xLw7\n`, `level: 1\nrequirepass Zq81xLw7\n`,
+		"postgres://app:Zq81xLw7@db/shop", "Authorization: Bearer Zq81xLw7", `{\"apiToken\": \"Zq81xLw7\"}`,
+	} {
+		for _, marks := range []map[string]any{{}, {"values": map[string]any{"a": true}}} {
+			r := updateOf(t, `"b":"1"`, `"b":"1","a":"`+text+`"`, func(change, _, after map[string]any) {
+				after["values"] = texts{"a": "plum-river", "b": "Zq81xLw7"}
+				change["after_sensitive"] = marks
+			})
+			if got := described(r.Components[0]); strings.Contains(got, "Zq81") || !strings.Contains(got, ".data.a") {
+				t.Errorf("%s with the marks %v:\n%s", text, marks, got)
 			}
 		}
 	}
 }
 
-func TestReportHasNoHashOfASecret(t *testing.T) {
-	const former, current = "Secret/shop/login-4896dffgh7", "Secret/shop/login-5f7b9ck2mt"
-	after := state(texts{current: "created (2)"}, texts{current: `{"type":"Opaque"}`})
-	after["details"] = "Secret/shop/login-*: leaves the component, but stays in the cluster\n"
-	r := planOf(t, []string{"update"}, map[string]any{
-		"before": state(texts{former: "created (1)"}, texts{former: `{"type":"Opaque"}`}),
-		"after":  after,
+// Only the provider knows the objects with generated values, so its overview is the better one.
+func TestHiddenFreeTextKeepsTheProvidersOverview(t *testing.T) {
+	want := []string{"Overview: 2 to update", "Images: Deployment web: app 1 -> 2"}
+	r := updateOf(t, `"a":"former"`, `"a":"unprinted"`, func(change, _, after map[string]any) {
+		after["what_changes"] = strings.Join(want, "\n")
+		change["after_sensitive"] = map[string]any{"values": true}
 	})
+	if diff := cmp.Diff(want, r.Components[0].Overview); diff != "" {
+		t.Error(diff)
+	}
+}
 
-	text := r.Markdown(CommentLimit)
-	if strings.Contains(text, "4896dffgh7") || strings.Contains(text, "5f7b9ck2mt") || !strings.Contains(text, "Left in the cluster: Secret shop/login-*") {
-		t.Errorf("expected a Secret that stays, and no hash:\n%s", text)
+func TestCausesOfHiddenChangesAreQuoted(t *testing.T) {
+	const long, other = `"a":"(9.0 KiB, sha256:0123456789abcdef)"`, `"a":"(9.0 KiB, sha256:fedcba9876543210)"`
+	const file = `"a":"password: Zq81xLw7\nlevel: info\n"`
+	const cause = `"level: …" changes with values.level`
+	for name, test := range map[string]struct{ was, is, details string }{
+		"the only line":        {long, other, "ConfigMap/shop/web: .data.a: " + cause},
+		"one of several":       {long, other, "A/a\n  .data.a: changes with values.b\nConfigMap/shop/web\n  .data.a: " + cause + "\n  .x: 1 -> 2"},
+		"a line of a diff":     {long, other, "ConfigMap/shop/web\n  .data.a:\n    ~ " + cause},
+		"a file with a secret": {file, strings.Replace(file, "info", "debug", 1), "ConfigMap/shop/web: .data.a: " + cause},
+	} {
+		r := updateOf(t, test.was, test.is, func(_, _, after map[string]any) {
+			after["values"] = texts{"password": "Zq81xLw7"}
+			after["details"] = test.details + "\n"
+		})
+		if diff := cmp.Diff("update ConfigMap/shop/web\n.data.a ~"+cause, described(r.Components[0])); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}
+
+func TestReportHasNoHashOfASecret(t *testing.T) {
+	const former, current = "login-4896dffgh7", "login-5f7b9ck2mt"
+	const web, edited = "Deployment.apps/shop/web", "Secret/shop/token-gh7mt2k9c5"
+	at := func(name, entry string) map[string]any {
+		objects := texts{
+			"Secret/shop/" + name: `{"metadata":{"name":"` + name + `"}}`,
+			edited:                `{"type":"Opaque"}`,
+			web:                   `{"spec":{"secretName":"` + name + `","args":["--from=` + name + `"]}}`,
+		}
+		return state(texts{"Secret/shop/" + name: "created (1)", edited: entry, web: entry}, objects)
+	}
+	after := at(current, "updated (2)")
+	after["details"] = "Secret/shop/login-*: leaves the component, but stays in the cluster\n" +
+		"Secret/shop/token-*: .metadata.labels.debug: (added by kubectl-label) -> (removed)\n"
+
+	for _, marks := range []map[string]any{{}, {"values": true}} {
+		r := planOf(t, []string{"update"}, map[string]any{"before": at(former, "created (1)"), "after": after, "after_sensitive": marks})
+		text := r.Markdown(CommentLimit) + page(t, r) + r.Text()
+		if regexp.MustCompile("4896|5f7b|gh7m").MatchString(text) {
+			t.Errorf("the report has a hash:\n%s", text)
+		}
+		for _, want := range []string{"Left in the cluster: Secret shop/login-*", "Manual edits removed: Secret shop/token-*", `+ "login-*"`} {
+			if !strings.Contains(text, want) {
+				t.Errorf("the report lacks %s:\n%s", want, text)
+			}
+		}
 	}
 }

@@ -80,7 +80,10 @@ func (r *comparison) describeObject(id string) Object {
 		}
 		// A verb without words of its own, as from a newer provider, is printed as it is.
 		o.Action = cmp.Or(entry.Verb.Action(), entry.Verb.String())
-		o.Summary = entry.Fields
+		// The paths of an entry have all keys.
+		if !hidesKey(r.change.Privacy(id), before.Objects[id], after.Objects[id]) {
+			o.Summary = entry.Fields
+		}
 		o.Restarts = restartedPods(entry)
 	}
 

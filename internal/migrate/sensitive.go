@@ -8,11 +8,12 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// plainValues are the arguments and blocks of a release whose values a component's plan can print.
+// plainValues are the arguments and blocks of a release whose values a component does not mask.
 var plainValues = []string{"values", "set", "set_list"}
 
 // noteSensitiveVariables names each sensitive variable in the plain values of the release, also behind local values.
-// Terraform does not tell a provider which values are sensitive, so the component cannot mask them.
+// Terraform does not tell a provider which values are sensitive, so the component cannot mask them. Its plans hide
+// them in free text, but not in an image or a host, which the plan of a release has never printed.
 func (c *conversion) noteSensitiveVariables() {
 	var arguments []*hclsyntax.Attribute
 	for _, a := range argumentsInOrder(c.Body) {
@@ -29,8 +30,8 @@ func (c *conversion) noteSensitiveVariables() {
 	seen := map[string]bool{}
 	for _, a := range arguments {
 		for _, name := range c.module.sensitiveVariablesIn(a.Expr, seen) {
-			c.note(a.NameRange, "var.%s is sensitive, but a component's plan can print it. "+
-				"Pass it in sensitive_values or set_sensitive.", name)
+			c.note(a.NameRange, "var.%s is sensitive, but a component's plan can print it in an image, a host, a name or an error. "+
+				"To mask it, pass it in sensitive_values or set_sensitive.", name)
 		}
 	}
 }

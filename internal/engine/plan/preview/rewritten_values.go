@@ -1,7 +1,9 @@
 package preview
 
 import (
+	"reflect"
 	"strconv"
+	"sync"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
@@ -20,6 +22,29 @@ func hasOtherValues(recorded, current map[string]any) bool {
 	before, errBefore := mergedValues(recorded[valuesInput], helmVersionOf(recorded))
 	after, errAfter := mergedValues(current[valuesInput], helmVersionOf(current))
 	return errBefore != nil || errAfter != nil || !isSameJSON(before, after)
+}
+
+// valuesComparison remembers the last result of [hasOtherValues]. A plan asks a dozen times, and each answer can take
+// two parses of large files. A nil comparison remembers nothing.
+type valuesComparison struct {
+	mu       sync.Mutex
+	compared []any
+	differs  bool
+}
+
+func (c *valuesComparison) hasOtherValues(recorded, current map[string]any) bool {
+	if c == nil {
+		return hasOtherValues(recorded, current)
+	}
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	compared := []any{recorded[valuesInput], helmVersionOf(recorded), current[valuesInput], helmVersionOf(current)}
+	if !reflect.DeepEqual(compared, c.compared) {
+		c.compared = compared
+		c.differs = hasOtherValues(recorded, current)
+	}
+	return c.differs
 }
 
 func isSameJSON(a, b any) bool {

@@ -10,6 +10,7 @@ import (
 func TestWhichValuesAreOnlyRewritten(t *testing.T) {
 	t.Parallel()
 	const twoDocuments = `"a: 1\n---\na: 2"`
+	var shared valuesComparison
 	for name, c := range map[string]struct {
 		before, after, helmVersion string
 		differs                    bool
@@ -35,8 +36,11 @@ func TestWhichValuesAreOnlyRewritten(t *testing.T) {
 			}
 			return all
 		}
-		if got := hasOtherValues(inputsWith(c.before), inputsWith(c.after)); got != c.differs {
-			t.Errorf("%s: got %t", name, got)
+		// The second answer is a remembered one, and the first must not be that of the previous case.
+		for range 2 {
+			if got := shared.hasOtherValues(inputsWith(c.before), inputsWith(c.after)); got != c.differs {
+				t.Errorf("%s: got %t", name, got)
+			}
 		}
 	}
 }

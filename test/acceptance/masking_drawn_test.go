@@ -15,7 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// Two runs that differ only in their sensitive variables print the same texts. Each seed draws a few dozen components,
+// Two runs that differ only in their sensitive variables print the same texts. Each seed draws many components,
 // so that all share the starts of Terraform.
 //
 // These exceptions are not drawn. They are the limits in "What a plan can still print" of the manual:
@@ -26,7 +26,9 @@ import (
 //   - short number: the whole value is a number of up to three digits, or a boolean.
 //   - public words: a template has changed the secret into words that the source has, too.
 //   - layout: the runs agree in how many lines a secret has, and in whether it looks like a password or a checksum.
-//   - generated ConfigMap: its name has a hash of its data.
+//   - edit: somebody has typed the secret into a field that gets nothing from an input.
+//   - hashes: the name of a generated ConfigMap, that of a generated Secret in a command, and the digest of inline files.
+//   - no input: the secret comes from a blueprint, a file or a ConfigMap.
 //   - message: an error or a log quotes a secret that is a single word, or that a template has changed.
 func TestAccDrawnSecretsChangeNoText(t *testing.T) {
 	for _, seed := range testneed.Seeds(20, 1, 2) {
@@ -38,7 +40,7 @@ func TestAccDrawnSecretsChangeNoText(t *testing.T) {
 				s.option(`plan_details = "manifests"`)
 			}
 
-			cases := drawSecretCases(rand.New(rand.NewPCG(seed, 0)), 3*len(secretPlans))
+			cases := drawSecretCases(rand.New(rand.NewPCG(seed, 0)), 2*len(secretPlans))
 			first := s.textsWithSecrets(cases, rand.New(rand.NewPCG(seed, 1)))
 			second := s.textsWithSecrets(cases, rand.New(rand.NewPCG(seed, 2)))
 

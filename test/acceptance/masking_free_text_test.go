@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"filippo.io/age"
 )
 
 const chartWithFreeText = minimalChart + `
@@ -55,6 +57,38 @@ func TestAccFreeTextSparesWhatIsPublic(t *testing.T) {
 	s.expectEmptyPlan()
 }
 
+// The rule for free text spares a name, so only its key tells that a value is a password.
+func TestAccAPasswordStaysHiddenInAPlainField(t *testing.T) {
+	s := newStory(t, "plain-field")
+	s.files(minimalChart)
+	s.file("chart/templates/all.yaml",
+		`{apiVersion: v1, kind: ServiceAccount, metadata: {name: web}, imagePullSecrets: [{name: "{{ .Values.password }}"}]}`)
+	s.chart(`values = { password = sensitive("amber-heron-31") }`)
+	s.apply()
+
+	s.chart(`values = { password = sensitive("violet-otter-58") }`)
+	said := s.plan()
+	s.expectSays(said, ".imagePullSecrets[0].name: (sensitive) -> (sensitive)")
+	s.expectOmits(said, "heron", "otter")
+}
+
+func TestAccErrorsReferToInputs(t *testing.T) {
+	const values = `values = { licence = sensitive("amber-Heron-31") }`
+	const want = "the licence (from values.licence) has expired"
+	s := newStory(t, "quoted-input")
+	s.files(minimalChart)
+	s.file("chart/templates/check.yaml", `{{ fail (printf "the licence %s has expired" .Values.licence) }}`)
+	s.chart(values)
+	s.expectSays(s.refused(), want)
+
+	s.file("main.tf", `data "component_render" "web" {
+name = "web"
+namespace = "NAMESPACE"
+source = { helm_chart = { path = "./chart" } }
+`+values+"\n}")
+	s.expectSays(s.refused(), want)
+}
+
 // Terraform refuses a text that differs when it plans again. An input that no object uses can still hide a text.
 func TestAccLateInputsChangeNoKnownText(t *testing.T) {
 	s := newStory(t, "late-input")
@@ -84,6 +118,9 @@ func TestAccLateInputsChangeNoKnownText(t *testing.T) {
 	}
 	s.expectEmptyPlan()
 }
+
+// hashOfLogin is what kustomize appends to the name of a Secret with key=spring2027.
+const hashOfLogin = "b76td49bft"
 
 const kustomizationWithGeneratedSecret = `
 -- manifests/kustomization.yaml --
@@ -117,12 +154,28 @@ func TestAccPlansPrintNoHashOfASecret(t *testing.T) {
 
 	s.component(`sensitive_values = yamlencode({ key = "spring2027" })`)
 	expectNoHash(s.apply(), "login-*", "The name of a generated Secret depends on the sensitive key.")
-	// This is the name that kustomize gives it.
-	s.expectExists(s.place("Secret/NAMESPACE/login-b76td49bft"))
+	s.expectExists(s.place("Secret/NAMESPACE/login-" + hashOfLogin))
 
 	s.component(`sensitive_values = yamlencode({ key = "summer2027" })`)
 	expectNoHash(s.report(0), "login-*")
 	expectNoHash(s.apply(), `secretRef.name: "login-*" gets another hash`)
 	s.expectEmptyPlan()
 	expectNoHash(s.destroy(), "login-*")
+}
+
+// The name has a hash of the plain data, so a new ciphertext of the same data renames nothing.
+func TestAccEncryptingAgainKeepsAGeneratedSecret(t *testing.T) {
+	s := newStory(t, "sealed-again")
+	identity, err := age.GenerateX25519Identity()
+	s.succeeds(err)
+	s.dir = s.dir.With("SOPS_AGE_KEY=" + identity.String())
+	s.file("manifests/kustomization.yaml", "secretGenerator: [{name: login, envs: [login.env]}]")
+	s.seal("manifests/login.env", "key=spring2027\n", identity.Recipient())
+	s.component("decryption { environment = true }")
+	s.expectOmits(s.apply(), hashOfLogin)
+	before := s.uids(s.place("Secret/NAMESPACE/login-" + hashOfLogin))
+
+	s.seal("manifests/login.env", "key=spring2027\n", identity.Recipient())
+	s.expectOmits(s.apply(), "login-")
+	s.expectSame(before)
 }

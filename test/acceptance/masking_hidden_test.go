@@ -15,7 +15,7 @@ func TestAccHiddenValues(t *testing.T) {
 	s.apply()
 
 	s.component(`values = { password = "new-Kp42mVb9", level = "silent" }`, `sensitive_values = yamlencode({ login = "Ws37dFg1" })`)
-	s.expectSays(s.plan(), `.data.level: "chatty" -> "silent"`, ".data.password: (sensitive) -> (sensitive)",
+	s.expectSays(s.plan(), ".data.level: changes with values.level", ".data.password: (sensitive) -> (sensitive)",
 		".data.token: (sensitive) -> (removed)", ".data.login: (sensitive) -> (sensitive, v1)")
 
 	s.replace("provider.tf", "kubernetes {", "plan_details = \"fields\"\n  kubernetes {")
@@ -23,14 +23,16 @@ func TestAccHiddenValues(t *testing.T) {
 	s.destroy()
 }
 
-// A known password stays hidden while another entry of its attribute is known only at apply.
+// A known password stays hidden while another entry of its attribute is known only at apply. The annotation is no free
+// text, so only the key of the password protects it there.
 func TestAccPasswordBesideUnknown(t *testing.T) {
 	const password = "Vq72-kLm9xT4"
 	s := newStory(t, "beside-unknown")
 	s.makeNamespace()
 	s.file("manifests/Chart.yaml", "{apiVersion: v2, name: app, version: 1.0.0}")
 	s.file("manifests/templates/all.yaml", `
-{apiVersion: v1, kind: ConfigMap, metadata: {name: login}, data: {args: "--login {{ .Values.password | default "${PASSWORD}" }}"}}
+{{- $args := printf "--login %s" (.Values.password | default "${PASSWORD}") }}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: login, annotations: {app.kubernetes.io/args: "{{ $args }}"}}, data: {args: "{{ $args }}"}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: address}, data: {host: "{{ .Values.host | default "${HOST}" }}"}}`)
 	s.component()

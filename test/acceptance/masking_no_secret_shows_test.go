@@ -161,13 +161,14 @@ func TestAccNoSecretShows(t *testing.T) {
 	}
 	s.file("given.yaml", givenSecrets)
 	s.file("written.yaml", writeOnlySecrets)
+	// With an ordinary input, the rule for free text would hide whatever a mask has missed.
 	configure := func(crash bool) {
+		s.file("chart/values.yaml", fmt.Sprintf("{control: %s, crash: %v}", control, crash))
 		s.file("main.tf", fmt.Sprintf(`
 resource "component" "web" {
   name               = %q
   namespace          = "NAMESPACE"
   source             = { helm_chart = { path = "./chart" } }
-  values             = { control = %q, crash = %v }
   sensitive_values   = file("given.yaml")
   values_wo          = yamldecode(file("written.yaml"))
   values_wo_revision = 1
@@ -184,7 +185,7 @@ resource "component" "web" {
     }
   }
 }
-`, control, control, crash, map[bool]int{false: 60, true: 4}[crash]))
+`, control, map[bool]int{false: 60, true: 4}[crash]))
 	}
 	configure(false)
 	s.replace("provider.tf", "kubernetes {", "plan_details = \"manifests\"\n  kubernetes {")

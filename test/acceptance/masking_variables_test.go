@@ -32,8 +32,26 @@ func TestAccAVariableDoesNotUncoverTheDefaultPassword(t *testing.T) {
 	expectHidden()
 
 	s.replace("chart/templates/settings.yaml", `}}\nshop`, `}} --fast\nshop`)
-	s.expectSays(s.apply(), "login $(PASSWORD) --fast")
+	s.expectSays(s.apply(), "+ login (from values.password) --fast")
 
 	s.chart()
 	expectHidden()
+}
+
+func TestAccASensitiveVariableInValuesIsNotPrinted(t *testing.T) {
+	const secret = "Ws37dFg1"
+	s := newStory(t, "printed")
+	s.files(minimalChart)
+	s.file("chart/templates/app.yaml", `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {{ toJson .Values }} }`)
+	s.file("login.tf", "variable \"login\" {\n  default   = \""+secret+"\"\n  sensitive = true\n}\n")
+	s.chart(`values = { level = "info" }`)
+	s.apply()
+
+	s.chart(`values = { level = "info", login = var.login }`)
+	said := s.plan()
+	s.expectSays(said, ".data.login: (none) -> (from values.login)")
+	s.expectNoLeak("the plan", said, secret)
+
+	s.chart(`values = { level = "info" }`, `sensitive_values = yamlencode({ login = var.login })`)
+	s.expectNoLeak("the plan", s.plan(), secret)
 }

@@ -55,7 +55,7 @@ func TestAccAnUnknownValueOverwritesNothingUnseen(t *testing.T) {
 	s.expectRole("web", "only-copy")
 	s.expectGone("Secret/NAMESPACE/component.web")
 
-	s.expectSays(s.apply(), `overwrites = "ConfigMap/NAMESPACE/web"`, "only-copy")
+	s.expectSays(s.apply(), `overwrites = "ConfigMap/NAMESPACE/web"`, ".data.role: differs from values.role")
 	s.expectRole("web", "first")
 
 	// A replacement must not stop after its deletion, although the orphaned ConfigMap then has no owner.

@@ -74,11 +74,19 @@ func TestAccComponentTemplates(t *testing.T) {
 	s.expectNoWrites()
 
 	// What a template looks up is looked up again at each plan.
+	s.component()
+	s.apply()
 	s.set("ConfigMap/NAMESPACE/given", "another", "data", "key")
 	s.expectSays(s.plan("-out=saved.tfplan"), `"looked-up" -> "another"`)
 	s.set("ConfigMap/NAMESPACE/given", "a third one", "data", "key")
 	s.expectSays(s.terraform(failure, "apply", "-no-color", "-input=false", "saved.tfplan"), "inconsistent final plan",
 		"ConfigMap/NAMESPACE/app")
+
+	// A component with an input hides the words of others. Its saved plan is refused all the same.
+	s.component(`values = { greeting = "hello" }`)
+	s.expectOmits(s.plan("-out=saved.tfplan"), "a third one")
+	s.set("ConfigMap/NAMESPACE/given", "a fourth one", "data", "key")
+	s.expectSays(s.terraform(failure, "apply", "-no-color", "-input=false", "saved.tfplan"), "inconsistent final plan")
 	s.apply()
 
 	// What is not defined is an error, all of them together, with file and line.

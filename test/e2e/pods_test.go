@@ -13,7 +13,7 @@ import (
 
 var record = flag.Bool("record", false, "store the pods, events and logs as data for the tests of package diagnosis")
 
-// causes says, for each file in testdata/pods/failures, what its error has to contain.
+// causes says, for each folder in testdata/pods/failures, what its error has to contain.
 var causes = map[string][]string{
 	"crash":           {"exit code 1", "the port is not set"},
 	"init-fails":      {"container first", "exit code 2", "the schema is too new"},

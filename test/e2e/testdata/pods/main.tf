@@ -1,11 +1,14 @@
-# Each file in the folder failures is a component of its own, so that it gets an error of its own.
+# Each folder in failures is a component of its own, so that it gets an error of its own. An error would not quote the
+# command of an inline file.
 resource "component" "failure" {
-  for_each = toset([for name in fileset("failures", "*.yaml") : trimsuffix(name, ".yaml")])
+  for_each = toset([for file in fileset("failures", "*/all.yaml") : dirname(file)])
 
   name          = each.key
   namespace     = var.namespace
   ready_timeout = "60s"
-  source = {
-    files = { "all.yaml" = templatefile("failures/${each.key}.yaml", { busybox = var.busybox }) }
+  source        = { directory = "failures/${each.key}" }
+
+  post_build {
+    substitute = { busybox = var.busybox }
   }
 }

@@ -284,6 +284,19 @@ func (g gaps) finish(marked []Line) (lines []Line) {
 		}
 		lines = append(lines, Line{line.Sign, g.fill(line.Text)})
 	}
+	return withSubjects(lines)
+}
+
+// withSubjects says what a bare cause is about, if other lines change, too. Otherwise, it is about the whole field.
+func withSubjects(lines []Line) []Line {
+	if HiddenChange(lines) != "" {
+		return lines
+	}
+	for i, line := range lines {
+		if line.Sign == "~" && onlyCause.MatchString(line.Text) {
+			lines[i].Text = "this part " + line.Text
+		}
+	}
 	return lines
 }
 

@@ -57,6 +57,29 @@ func TestAccFreeTextSparesWhatIsPublic(t *testing.T) {
 	s.expectEmptyPlan()
 }
 
+// The live value that an adoption overwrites can be the only copy, so the user must be able to look at it.
+func TestAccAnAdoptionSaysHowToSeeHiddenText(t *testing.T) {
+	const advice = "To see the hidden live text, run: kubectl get configmap/"
+	s := newStory(t, "adopts-hidden")
+	s.makeNamespace()
+	for _, manifest := range s.manifests(`
+{apiVersion: v1, kind: ConfigMap, metadata: {name: typed}, data: {door: typed-Badger-77}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: public}, data: {door: typed, beside: typed-Badger-77}}`) {
+		s.create(manifest)
+	}
+	s.files(minimalChart)
+	s.file("chart/templates/all.yaml", `
+{apiVersion: v1, kind: ConfigMap, metadata: {name: typed}, data: {door: "{{ .Values.door }}"}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: public}, data: {door: public}}`)
+	s.chart(`values = { door = sensitive("amber-Heron-31") }`)
+
+	said := s.apply()
+	s.expectSays(said, ".data.door: differs from values.door", advice+"typed")
+	s.expectOmits(said, "Badger", "Heron", advice+"public")
+}
+
 // The rule for free text spares a name, so only its key tells that a value is a password.
 func TestAccAPasswordStaysHiddenInAPlainField(t *testing.T) {
 	s := newStory(t, "plain-field")
@@ -153,7 +176,7 @@ func TestAccPlansPrintNoHashOfASecret(t *testing.T) {
 	}
 
 	s.component(`sensitive_values = yamlencode({ key = "spring2027" })`)
-	expectNoHash(s.apply(), "login-*", "The name of a generated Secret depends on the sensitive key.")
+	expectNoHash(s.apply(), "login-*", `The name of a generated Secret depends on the sensitive value "key".`)
 	s.expectExists(s.place("Secret/NAMESPACE/login-" + hashOfLogin))
 
 	s.component(`sensitive_values = yamlencode({ key = "summer2027" })`)

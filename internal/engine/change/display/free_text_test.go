@@ -68,7 +68,7 @@ func TestDetailsOfFreeText(t *testing.T) {
     - workers 4
     + workers 8
       …
-    ~ changes with values.outputs`,
+    ~ this part changes with values.outputs`,
 		},
 		"a checksum": {
 			before: "{data: {a: " + sum("1") + "}}", after: "{data: {a: " + sum("2") + "}}",

@@ -17,7 +17,8 @@
 // a replacement, it prints none of the existing objects.
 //
 // For strings above 8 KiB, a saved plan has only digests. The report quotes the lines of "details", which refer to
-// inputs instead of showing them. It quotes nothing if Terraform marks an ordinary argument.
+// inputs instead of showing them. It adds the changed values of one line among these (named_inputs.go). It quotes nothing
+// if Terraform marks an ordinary argument.
 //
 // The report prints no values of fields during the takeover of a Helm release. Neither does it if a provider
 // block sets "plan_details" to "fields", or to anything but a literal.

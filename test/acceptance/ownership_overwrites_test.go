@@ -55,7 +55,8 @@ func TestAccAnUnknownValueOverwritesNothingUnseen(t *testing.T) {
 	s.expectRole("web", "only-copy")
 	s.expectGone("Secret/NAMESPACE/component.web")
 
-	s.expectSays(s.apply(), `overwrites = "ConfigMap/NAMESPACE/web"`, ".data.role: differs from values.role")
+	s.expectSays(s.apply(), `overwrites = "ConfigMap/NAMESPACE/web"`, ".data.role: differs from values.role",
+		"To see the hidden live text, run: kubectl get configmap/web -n NAMESPACE -o yaml")
 	s.expectRole("web", "first")
 
 	// A replacement must not stop after its deletion, although the orphaned ConfigMap then has no owner.

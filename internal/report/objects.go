@@ -74,17 +74,7 @@ func (r *comparison) describeObject(id string) Object {
 		o.Action = "update"
 		o.Summary = onlyLabels
 	default:
-		entry := overview.ParseEntry(entryAfter)
-		if entry.Verb == overview.Recreated && r.change.OnlyRunsAgain(id) {
-			entry.Verb = overview.RanAgain // Helm, too, creates the ServiceAccount of a hook anew for each run.
-		}
-		// A verb without words of its own, as from a newer provider, is printed as it is.
-		o.Action = cmp.Or(entry.Verb.Action(), entry.Verb.String())
-		// The paths of an entry have all keys.
-		if !hidesKey(r.change.Privacy(id), before.Objects[id], after.Objects[id]) {
-			o.Summary = entry.Fields
-		}
-		o.Restarts = restartedPods(entry)
+		r.describeEntry(&o, overview.ParseEntry(entryAfter))
 	}
 
 	o.Fields = append(r.changedFields(id), removedEditFields(r.change.RemovedEdits[id])...)
@@ -93,6 +83,20 @@ func (r *comparison) describeObject(id string) Object {
 		removeSigns(o.Fields)
 	}
 	return o
+}
+
+// describeEntry adds to an object what its new entry in "changes" says.
+func (r *comparison) describeEntry(o *Object, entry overview.Entry) {
+	if entry.Verb == overview.Recreated && r.change.OnlyRunsAgain(o.ID) {
+		entry.Verb = overview.RanAgain // Helm, too, creates the ServiceAccount of a hook anew for each run.
+	}
+	// A verb without words of its own, as from a newer provider, is printed as it is.
+	o.Action = cmp.Or(entry.Verb.Action(), entry.Verb.String())
+	// The paths of an entry have all keys.
+	if !hidesKey(r.change.Privacy(o.ID), r.before.Objects[o.ID], r.after.Objects[o.ID]) {
+		o.Summary = entry.Fields
+	}
+	o.Restarts = restartedPods(entry)
 }
 
 // changedFields returns the changed fields of an object. Those of a deleted one are only its permissions.

@@ -55,6 +55,7 @@ func TestWhatAPlanPromisesToOverwrite(t *testing.T) {
 	stricter := func(p *plan.Plan) {
 		p.Preview.Desired.Rendered.Wants = []*component.Want{{Policies: component.Policies{Adoption: component.AdoptIfUnowned}}}
 	}
+	unrendered := func(p *plan.Plan) { p.Preview.Desired.Rendered = nil }
 	both, null, unknown := types.StringValue("A/a\nB/b"), types.StringNull(), types.StringUnknown()
 
 	for name, c := range map[string]struct {
@@ -74,6 +75,7 @@ func TestWhatAPlanPromisesToOverwrite(t *testing.T) {
 		"a replacement":                      {plan: createPlan(), replaces: &record.Private{}, want: unknown},
 		"a replacement that adopts always":   {plan: createPlan(always), replaces: &record.Private{}, want: null},
 		"one of its manifests is stricter":   {plan: createPlan(always, stricter, offline), replaces: &record.Private{}, want: unknown},
+		"an empty plan that adopts always":   {plan: createPlan(update, always, unrendered), want: null},
 		"a component that may be tainted":    {plan: createPlan(findsFinished), want: unknown},
 		"a tainted component with a rename":  {plan: createPlan(certain, inherits), want: unknown},
 		"the retry of a failed create":       {plan: createPlan(findsFailed), want: null},

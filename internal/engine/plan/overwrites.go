@@ -40,8 +40,13 @@ func (p *Plan) Overwrites() Overwrites {
 
 // AdoptsAlways reports whether the user has agreed to each adoption in advance, so that no plan has [Overwrites].
 func (p *Plan) AdoptsAlways() bool {
-	// The manifests decide, because only one of Terraform's two plans may have checked the objects.
+	if p.Preview.Component.Defaults.Adoption != component.AdoptAlways {
+		return false
+	}
+
+	// The manifests decide, because only one of Terraform's two plans may have checked the objects. An empty plan can
+	// lack them.
 	rendered := p.Preview.Desired.Rendered
 	needsConsent := func(want *component.Want) bool { return want.Policies.Adoption != component.AdoptAlways }
-	return p.Preview.Component.Defaults.Adoption == component.AdoptAlways && !slices.ContainsFunc(rendered.Wants, needsConsent)
+	return rendered == nil || !slices.ContainsFunc(rendered.Wants, needsConsent)
 }

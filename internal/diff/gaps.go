@@ -170,15 +170,28 @@ func (g gaps) bare(line string) string {
 
 // differOnlyInGaps reports whether an old and a new line would say the same, or would say nothing more together.
 func (g gaps) differOnlyInGaps(was, is string) bool {
-	// The rest of one line is hidden, and the other has a gap in that part. For example, an edit has replaced a URL.
-	hidesGapOf := func(line, other string) bool {
-		found := g.in(line)
-		at := gapMark.FindStringIndex(line)
-		isRest := len(found) == 1 && found[0].IsRest && bareMark.MatchString(line[at[0]:])
-		return isRest && strings.HasPrefix(other, line[:at[0]]) && !strings.ContainsAny(g.beforeGap(other[at[0]:]), "= ")
-	}
 	haveGaps := len(g.in(was)) > 0 && len(g.in(is)) > 0
-	return haveGaps && (g.fill(was) == g.fill(is) || hidesGapOf(was, is) || hidesGapOf(is, was))
+	return haveGaps && (g.fill(was) == g.fill(is) || g.hidesGapOf(was, is) || g.hidesGapOf(is, was))
+}
+
+// hidesGapOf reports whether the rest of a line is hidden, and another line has its counterpart in that part. That is a
+// gap in the same word, as when an edit has replaced a URL, or a gap of the same input.
+func (g gaps) hidesGapOf(line, other string) bool {
+	found := g.in(line)
+	at := gapMark.FindStringIndex(line)[0]
+	if len(found) != 1 || !found[0].IsRest || !bareMark.MatchString(line[at:]) || !strings.HasPrefix(other, line[:at]) {
+		return false
+	}
+
+	sharesInput := slices.ContainsFunc(g.in(other), found[0].sharesInput)
+	return sharesInput || !strings.ContainsAny(g.beforeGap(other[at:]), "= ")
+}
+
+// sharesInput reports whether two gaps come from the same argument, whose text may have changed.
+func (g gap) sharesInput(other gap) bool {
+	return slices.ContainsFunc(g.Inputs, func(a *redact.Input) bool {
+		return slices.ContainsFunc(other.Inputs, func(b *redact.Input) bool { return a.Name == b.Name })
+	})
 }
 
 // beforeGap returns a text up to its first mark.

@@ -120,6 +120,69 @@ func TestDetailsOfFreeText(t *testing.T) {
 	}
 }
 
+// The search skips an input of a few characters, so the rule hides all of its value. That is no change of the source.
+func TestAShortInputChangesOneLine(t *testing.T) {
+	t.Parallel()
+	const args = "{args: [migrate to RELEASE]}"
+	for name, test := range map[string]struct{ was, is, before, after, want string }{
+		"it gets longer":  {"3.9", "3.10", args, args, `.args: "migrate to …" changes with values.release`},
+		"it gets shorter": {"3.10", "3.9", args, args, ".args: changes with values.release"},
+		"it stays short":  {"3.8", "3.9", args, args, ".args: changes with values.release"},
+		"a field": {
+			"3.9", "3.10", "{data: {a: migrate to RELEASE}}", "{data: {a: migrate to RELEASE}}",
+			`.data.a: "migrate to …" changes with values.release`,
+		},
+		"another input takes its place": {
+			"3.9", "3.9", "{data: {a: migrate to RELEASE}}", "{data: {a: migrate to latest}}",
+			`.data.a: (from values.release) -> "migrate to (from values.channel)"`,
+		},
+	} {
+		censor := redact.NewCensor(func() (redact.Vocabulary, []redact.Input) {
+			public := redact.Vocabulary{}
+			public.Add("a migrate to")
+			version := func(release string) []redact.Input {
+				return redact.InputsIn("values", map[string]any{"release": release, "channel": "latest"})
+			}
+			return public, redact.JoinInputs(version(test.was), version(test.is))
+		})
+		c := changeOf(t, "A/a", strings.ReplaceAll(test.before, "RELEASE", test.was), strings.ReplaceAll(test.after, "RELEASE", test.is))
+		c.Privacy = func(string) diff.Privacy { return diff.Privacy{FreeText: diff.FreeText{Censor: censor}} }
+
+		if diff := cmp.Diff("A/a: "+test.want+"\n", Details(c, false)); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}
+
+// The rule for free text does not replace the searches for secrets: each of them hides something that it would print.
+func TestSearchesHideWhatTheRuleForFreeTextPrints(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		after, secret string
+		search        component.Hidden
+	}{
+		"a password in a plain field":   {"{host: amber-Heron-31}", "Heron", component.Hidden{Texts: redact.New("amber-Heron-31")}},
+		"its encoding in a plain field": {"{host: 616d626572}", "616d", component.Hidden{Texts: redact.New("amber")}},
+		"a value of a Helm release":     {"{host: db7.internal}", "db7", component.Hidden{HelmValues: redact.New("db7.internal")}},
+		"the default password of a chart": {
+			"{data: {a: changeme}}", "changeme", component.Hidden{Own: &component.OwnSecrets{Texts: redact.New("changeme")}},
+		},
+	} {
+		details := func(hidden component.Hidden) string {
+			hidden.Censor = censorOfShop()
+			c := changeOf(t, "A/a", "{host: info, data: {a: info}}", test.after)
+			c.Privacy = component.Component{Hidden: hidden}.Privacy
+			return Details(c, false)
+		}
+		if got := details(component.Hidden{}); !strings.Contains(got, test.secret) {
+			t.Errorf("%s: the rule alone hides it, so the search may be needless:\n%s", name, got)
+		}
+		if got := details(test.search); strings.Contains(got, test.secret) {
+			t.Errorf("%s is printed:\n%s", name, got)
+		}
+	}
+}
+
 func TestLongTextsReferToInputs(t *testing.T) {
 	t.Parallel()
 	text := func(workers, licence string) string {

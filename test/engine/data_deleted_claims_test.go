@@ -117,7 +117,7 @@ func TestWarningsMaskTheSecretNameOfAClaim(t *testing.T) {
 	s.write(workload("Deployment", "shop", ""))
 	unmounted := titled(s.mustPlan().Checked.Warnings, claimUnmounted)
 	s.remove("PersistentVolumeClaim/" + hidden)
-	for _, said := range []string{unmounted, text(s.warningsOfRefresh()), text(notice.ReplacedMounts(s.identity(), *s.prior))} {
+	for _, said := range []string{unmounted, text(s.warningsOfRefresh()), text(notice.ReplacedMounts(s.identity(), *s.prior, "", nil))} {
 		s.wantSays(said, "PersistentVolumeClaim/NAMESPACE/(sensitive)")
 		s.wantOmits(said, hidden)
 	}

@@ -18,7 +18,7 @@ func TestTheAdvisedTargetNameKeepsVolumeAndPassword(t *testing.T) {
 	s.mustApply()
 	volumes := s.volumesByClaim()
 	password := s.field("Secret/c", "data.password")
-	said := text(notice.ReplacedMounts(s.identity(), *s.prior))
+	said := text(notice.ReplacedMounts(s.identity(), *s.prior, "c", nil))
 	s.wantOmits(said, "existingClaim")
 
 	s.deleteUnplanned()

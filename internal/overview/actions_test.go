@@ -26,6 +26,7 @@ func TestWhatDetailsSayOfAnObjectWithoutItsEntry(t *testing.T) {
 		"drift":                                 {key: web, entry: "updated (2): .spec", former: Drifted, want: "changed outside Terraform"},
 		"a missing object":                      {key: web, entry: "created (2)", former: Missing, isNew: true, want: "deleted outside Terraform; to add"},
 		"an earlier apply is not told":          {key: web, entry: "updated (3): .spec", former: Recreated},
+		"a takeover changes only the owner":     {key: web, entry: "taken over (1)", brief: true},
 		"a deletion":                            {key: web, deleted: true, want: "to delete"},
 		"an object that gets the policy absent": {key: web, entry: "kept absent", deleted: true, want: "to delete"},
 		"an unwanted object has returned":       {key: web, entry: "kept absent", former: Present, want: "to delete"},

@@ -20,8 +20,8 @@ import (
 //
 // Terraform prints the state of an imported or moved resource, and Helm does not say which values are
 // secret. But the state cannot omit them: with ignore_changes, Terraform passes the state's values, or
-// single ones among them, in place of the configured ones. So the state has a placeholder for each
-// value, and private state has the value for as long as the placeholder exists.
+// single ones among them, in place of the configured ones. So the state has placeholders, and
+// private state has each value for as long as its placeholder exists.
 const releaseValuesKey = "releaseValues"
 
 // releaseValues are the values of a Helm release, by their placeholders.
@@ -119,37 +119,31 @@ func hasPlaceholder(value attr.Value) bool {
 }
 
 // hideReleaseValues replaces the entry "values" of release by placeholders, and writes the real values to private
-// state. release has the arguments that an import or a move is about to put into the state.
-func hideReleaseValues(ctx context.Context, release map[string]any, private privateWriter, diags *diag.Diagnostics) {
-	if values, some := release["values"]; some {
-		hidden := releaseValues{}
-		release["values"] = hidden.hide("", values)
-		writePrivate(ctx, private, releaseValuesKey, hidden, diags)
-	}
-}
-
-// addMovedValues adds the values that a moved block has brought from a helm_release to release["values"]. state has the
-// placeholders of these values.
+// state. release has the arguments that a refresh has read from the Helm release, without the secret values. state is
+// the attribute "values" before that refresh.
 //
-// release has the arguments that a refresh has read from the Helm release, without the secret values. Its values take
-// precedence over the moved ones.
-func addMovedValues(
-	ctx context.Context, release map[string]any, state types.Dynamic, private privateReader, diags *diag.Diagnostics,
+// An import gets a placeholder for each value, because Terraform can generate a configuration from it. A move gets one
+// for all. Its configuration has YAML texts, so a plan would print each placeholder as a removed value.
+func hideReleaseValues(
+	ctx context.Context, release map[string]any, state types.Dynamic, private privateStore, diags *diag.Diagnostics,
 ) {
 	found, isMap := release["values"].(map[string]any)
 	if !isMap {
 		return // Without the entry, the state keeps the moved values as they are.
 	}
-	var hidden releaseValues
-	hasMovedValues := readPrivate(ctx, private, releaseValuesKey, &hidden, diags)
-	if !hasMovedValues {
-		return // This is an import, or the helm_release had no values.
-	}
 
-	revealed, _ := hidden.reveal(ctx, state).(types.Dynamic)
-	moved, _, err := values.Of(revealed)
-	addError(diags, err)
-	release["values"] = jsonvalue.Merge(moved, found)
+	hidden := releaseValues{}
+	isMoved := readPrivate(ctx, private, releaseValuesKey, &hidden, diags)
+	if isMoved {
+		revealed, _ := hidden.reveal(ctx, state).(types.Dynamic)
+		moved, _, err := values.Of(revealed)
+		addError(diags, err)
+		hidden = releaseValues{redact.AllReleaseValues: jsonvalue.Merge(moved, found)}
+		release["values"] = redact.AllReleaseValues
+	} else {
+		release["values"] = hidden.hide("", found)
+	}
+	writePrivate(ctx, private, releaseValuesKey, hidden, diags)
 }
 
 // revealReleaseValues replaces the placeholders in the values of planned, because the engine needs the real values.

@@ -27,8 +27,16 @@ func TestAccMoveKeepsIgnoredSecrets(t *testing.T) {
 			s.replace("main.tf", "wait ", `values = ["db: {login: first}", "db: {login: Hidden-42, port: 5432}"]`+"\n"+more+"\nwait ")
 			s.terraform(0, approved...)
 
-			s.chart(`values = ["db: {login: other}"]`, more, "lifecycle { ignore_changes = [values] }")
+			// Without ignore_changes, the former values take one line of the plan.
+			s.chart(`values = ["db: {login: other}"]`, more)
 			s.file("moved.tf", movedRelease)
+			if name == "set" {
+				said := s.plan()
+				s.expectSays(said, `"(Helm value *)" -> [`)
+				s.expectOmits(said, "Hidden-42", "Helm value db")
+			}
+
+			s.chart(`values = ["db: {login: other}"]`, more, "lifecycle { ignore_changes = [values] }")
 			s.expectOmits(s.apply(), "Hidden-42", "drops")
 			s.expectSettings(releasedURL, "warning")
 

@@ -40,7 +40,9 @@ func TestAccChangedHookRunsAfterAMove(t *testing.T) {
 
 	s.chart()
 	s.file("moved.tf", movedRelease)
-	s.expectSays(s.apply(), "Deployment.apps/NAMESPACE/web: to take over", "Secret/NAMESPACE/login: to take over")
+	said := s.apply()
+	s.expectSays(said, "Overview: 3 to take over")
+	s.expectOmits(said, "Deployment.apps/NAMESPACE/web", "Secret/NAMESPACE/login")
 	s.expectChanged("the move", values)
 
 	s.chart(`values = { tag = 2 }`)

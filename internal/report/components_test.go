@@ -79,7 +79,7 @@ func TestALimitedReportKeepsTheTable(t *testing.T) {
 	for i := range 30 {
 		c := concerning(changed(fmt.Sprint("c", i), "update", Object{ID: "A/a", Action: "update"}), overview.RiskUnserved, fmt.Sprint("lost-", i))
 		r.Components = append(r.Components, concerning(c, overview.RiskRights, strings.Repeat("right ", 10)+fmt.Sprint(i)))
-		r.Messages = append(r.Messages, Message{Severity: "warning", Summary: strings.Repeat("title ", 20), Detail: "The last claim."})
+		r.Messages = append(r.Messages, Message{Severity: "warning", Summary: strings.Repeat("title ", 20), Detail: fmt.Sprint("The last claim. ", i)})
 	}
 	for limit, parts := range map[int][]string{
 		3000:  {"| `component.c29` |", "lost-29", "complete rows of the first table"},

@@ -46,6 +46,8 @@ const (
 	kindObject
 	kindOther
 	kindFields
+	// kindForeignWarning is a warning of Terraform or another provider. Its title gets room with those of kindMessage.
+	kindForeignWarning
 )
 
 // Markdown prints the report for a comment of at most limit bytes. If the report is longer, it
@@ -134,6 +136,7 @@ func selectParts(blocks []*block, room int) (omitted string) {
 	showOf(kindRow, short)
 	showOf(kindRow, func(p *part) string { return p.text })
 	showOf(kindMessage, short)
+	showOf(kindForeignWarning, short)
 
 	// Then all parts get their complete text, kind by kind. The smallest diffs come first, so that as many as possible
 	// are printed.
@@ -168,6 +171,7 @@ func leftOut(missing map[kind]int) string {
 		{kindMessage, "message", "messages"},
 		{kindOther, "other resource", "other resources"},
 		{kindFields, "list of changed fields", "lists of changed fields"},
+		{kindForeignWarning, "warning of Terraform or another provider", "warnings of Terraform or other providers"},
 	} {
 		if n := missing[entry.kind]; n > 0 {
 			parts = append(parts, phrase.Counted(n, entry.one, entry.many))
@@ -184,6 +188,10 @@ func messageBlock(sign string, of kind, messages []Message) *block {
 	for _, m := range messages {
 		title := sign + " " + escapeProse(m.Summary)
 		p := &part{text: title + "\n\n", short: title + "\n\n", kind: of}
+		// Only warnings about a resource or a line come in numbers.
+		if m.isForeign() && m.origin() != "" {
+			p.kind = kindForeignWarning
+		}
 		if detail := m.Text(); detail != "" {
 			code := codeBlock("text", wrapLines(detail, ""))
 			p.text = "<details open><summary>" + title + "</summary>\n\n" + code + "\n</details>\n\n"

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -22,6 +23,8 @@ type Message struct {
 	Place    Place  `json:"range"`
 	// RunBegan is the time of the first entry in the log, or zero if it has none.
 	RunBegan time.Time `json:"-"`
+	// Repetitions counts the copies of a repeated warning, and names the first of their resources or lines.
+	Repetitions string `json:"-"`
 }
 
 // Place is the part of the configuration that a message is about. File is empty if there is none.
@@ -130,6 +133,15 @@ func (m Message) Text() string {
 		lines[i] = phrase.Visible(line)
 	}
 
+	if origin := cmp.Or(m.Repetitions, m.origin()); origin != "" {
+		lines = append(lines, "", origin)
+	}
+	// Without a detail, the origin needs no empty line before it.
+	return strings.TrimPrefix(strings.Join(lines, "\n"), "\n")
+}
+
+// origin returns the resource and line that the message is about.
+func (m Message) origin() string {
 	var origin []string
 	if m.Address != "" {
 		origin = append(origin, "Resource: "+phrase.Visible(m.Address))
@@ -138,19 +150,11 @@ func (m Message) Text() string {
 	if m.Place.File != "" && (m.IsError() || m.Address == "") {
 		origin = append(origin, fmt.Sprintf("File: %s, line %d", phrase.Visible(m.Place.File), m.Place.Start.Line))
 	}
-
-	if len(origin) > 0 {
-		lines = append(append(lines, ""), origin...)
-	}
-	// Without a detail, the origin needs no empty line before it.
-	return strings.TrimPrefix(strings.Join(lines, "\n"), "\n")
+	return strings.Join(origin, "\n")
 }
 
 // Errors returns the errors among the messages.
 func (r *Report) Errors() []Message { return r.redactedMessages(Message.IsError) }
-
-// Warnings returns the warnings among the messages.
-func (r *Report) Warnings() []Message { return r.redactedMessages(Message.isWarning) }
 
 // redactedMessages returns copies of the chosen messages, without the secrets of any component.
 func (r *Report) redactedMessages(choose func(Message) bool) []Message {

@@ -14,7 +14,7 @@ type RankedWarning struct {
 	title  *regexp.Regexp
 }
 
-// RankedWarnings lists all warnings about data or an outage.
+// RankedWarnings lists all warnings about data or an outage, the gravest first.
 var RankedWarnings = []RankedWarning{
 	{"restore its backup first", threat.LostVolume, regexp.MustCompile(`: restore its backup first$`)},
 	{"has been deleted", threat.LostVolume, regexp.MustCompile(`^\d+ PVCs? of component .* been deleted$`)},

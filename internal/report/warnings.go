@@ -2,20 +2,77 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
+
+// Warnings returns each different warning once, in the order of [Message.rank]. Terraform folds repeated warnings on a
+// terminal, but its log has a copy for each resource.
+func (r *Report) Warnings() []Message {
+	type wording struct{ summary, detail string }
+	var warnings []Message
+	origins := map[wording][]string{}
+
+	all := r.redactedMessages(Message.isWarning)
+	slices.SortStableFunc(all, func(a, b Message) int { return cmp.Compare(a.rank(), b.rank()) })
+	for _, m := range all {
+		key := wording{m.Summary, m.Detail}
+		if origins[key] == nil {
+			warnings = append(warnings, m)
+		}
+		origins[key] = append(origins[key], m.origin())
+	}
+
+	for i, m := range warnings {
+		if copies := origins[wording{m.Summary, m.Detail}]; len(copies) > 1 {
+			warnings[i].Repetitions = fmt.Sprintf("%d times:\n%s", len(copies), strings.Join(phrase.FirstLines(copies, 5), "\n"))
+		}
+	}
+	return warnings
+}
+
+// rank orders warnings: first those about data or an outage, then the provider's other ones, and then the rest.
+func (m Message) rank() int {
+	if m.isForeign() {
+		return len(RankedWarnings) + 1
+	}
+	kind := ThreatOf(m.Summary)
+	if i := slices.IndexFunc(RankedWarnings, func(w RankedWarning) bool { return w.Threat == kind }); i >= 0 {
+		return i
+	}
+	return len(RankedWarnings)
+}
+
+// deprecatedValue is the title of Terraform's warning for a resource that reads a deprecated one. It has the address of
+// the reader, which can be a component.
+const deprecatedValue = "Deprecated value used"
+
+// ownAddress matches the addresses of the provider and its resources.
+var ownAddress = regexp.MustCompile(`(^|\.)component(_\w+)?\.[\w-]+(\[.*\])?$|^provider\[".*/component"\]`)
+
+// isForeign reports whether a message is a warning of Terraform or another provider.
+func (m Message) isForeign() bool {
+	switch {
+	case m.IsError(), m == missingMessages, ThreatOf(m.Summary) != threat.None:
+		return false
+	case m.Address == "":
+		return !strings.Contains(strings.ToLower(m.Summary), "component")
+	}
+	return m.Summary == deprecatedValue || !ownAddress.MatchString(m.Address)
+}
 
 // warningsAbout returns the warnings of a component. Terraform gives no address to those of an import's refresh, so
 // their titles decide. These are compared before they are masked, because a name can also be a password.
 func (r *Report) warningsAbout(c Component) []Message {
 	return r.redactedMessages(func(m Message) bool {
 		isAbout := m.Address == c.Address || (m.Address == "" && slices.Contains(strings.Fields(m.Summary), c.id))
-		return m.isWarning() && isAbout
+		return m.isWarning() && isAbout && m.Summary != deprecatedValue
 	})
 }
 

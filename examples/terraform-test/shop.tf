@@ -36,18 +36,7 @@ output "url" {
   value       = "http://${component.shop.exports.address}:8080"
 }
 
-# Renders the objects without a cluster, for tests/render.tftest.hcl.
-data "component_render" "shop" {
-  name      = "shop"
-  namespace = "shop"
-  source    = local.source
-
-  post_build {
-    substitute = local.variables
-  }
-}
-
-output "objects" {
-  description = "Objects of the shop, as the tests see them."
-  value       = { for id, text in data.component_render.shop.objects : id => jsondecode(text) }
+output "manifests" {
+  description = "Inputs of the rendering, for tests/render.tftest.hcl."
+  value       = { source = local.source, variables = local.variables }
 }

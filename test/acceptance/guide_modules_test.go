@@ -22,6 +22,7 @@ func moduleOfTheGuide(t *testing.T) *story {
 	s.replace("shops.tf", `"shop-${each.key}"`, `"NAMESPACE-${each.key}"`)
 	s.replace("modules/checkout/main.tf", `"shop-checkout"`, `"NAMESPACE"`)
 	s.terraform(0, "get")
+	s.terraform(0, "-chdir=modules/shop", "get")
 	return s
 }
 
@@ -70,6 +71,8 @@ func TestAccLifeOfAModule(t *testing.T) {
 
 	s.terraform(0, approved...)
 	s.expectEmptyPlan()
+	// The data source does not see the cluster's kinds, so it would fail the plan of a chart that requires one.
+	s.expectOmits(string(contentOf(s.path, "terraform.tfstate")), "component_render")
 	address, _ := s.field("Service/NAMESPACE-production/shop", "spec", "clusterIP").(string)
 	s.expectPrinted("http://"+address, checkoutPods, "spec", "template", "spec", "containers")
 	first := s.sharedPassword()
@@ -122,7 +125,7 @@ func (s *story) sharedPassword() string {
 // testModuleOfTheGuide runs the module's tests without and with a cluster.
 func (s *story) testModuleOfTheGuide() {
 	s.Helper()
-	s.expectSays(s.terraform(0, "-chdir=modules/shop", "test", "-no-color"), "2 passed, 0 failed")
+	s.expectSays(s.terraform(0, "-chdir=modules/shop", "test", "-no-color"), "3 passed, 0 failed")
 
 	config, err := clientcmd.LoadFromFile(s.kubeconfig)
 	s.succeeds(err)

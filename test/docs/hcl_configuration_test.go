@@ -120,14 +120,23 @@ func (c code) addBlock(block *hclsyntax.Block) {
 	case "provider_installation":
 		// This block belongs to the settings of the CLI, so parsing it is all that can be done.
 	case "run", "test", "variables", "mock_provider", "override_resource", "override_data", "override_module":
-		c.addFile(c.newName()+".tftest.hcl", block.Range(), nil, "")
-		for _, inner := range block.Body.Blocks {
-			c.addExpressions(inner.Body)
-		}
+		c.addTestBlock(block)
 	default:
 		// The CLI accepts moved and removed blocks as they are, and rejects blocks that it does not know.
 		c.addFile(c.newName()+".tf", block.Range(), nil, "")
 	}
+}
+
+// addTestBlock adds a block of a test file. The module of a run is left out, because it is not installed.
+func (c code) addTestBlock(block *hclsyntax.Block) {
+	var edits []edit
+	for _, inner := range block.Body.Blocks {
+		c.addExpressions(inner.Body)
+		if inner.Type == "module" {
+			edits = append(edits, edit{inner.Range(), ""})
+		}
+	}
+	c.addFile(c.newName()+".tftest.hcl", block.Range(), edits, "")
 }
 
 func isOurs(typeName string) bool {

@@ -54,6 +54,7 @@ func TestHCLProblems(t *testing.T) {
 		"a list":                  {"list \"component\" \"a\" {\nprovider = component\nconfig {\nnamspace = 1\n}\n}", ":5: Unsupported"},
 		"an import":               {"import {\nto = component.a\nidentity = { name = \"a\", namspace = \"b\" }\n}", `:4: the key "namspace"`},
 		"a move":                  {"moved {\nfrom = helm_release.a\n}", ":2: Missing required argument"},
+		"a test with a module":    {"run \"a\" {\nmodule {\nsource = \"./a\"\n}\nvariables {\nb = run.c.d\n}\n}", ""},
 		"a test":                  {"run \"a\" {\ncomand = plan\n}", ":3: Unsupported argument"},
 	}
 	pages := map[string]string{}

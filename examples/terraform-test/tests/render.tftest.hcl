@@ -1,14 +1,24 @@
-# Tests the objects. The provider renders them without a cluster, and the component itself is replaced.
-override_resource {
-  target = component.shop
-  values = {
-    exports = { address = "10.0.0.7" }
+# Tests the objects. The first run replaces the component, and the second renders its inputs without a cluster.
+run "shop" {
+  variables {
+    log_level = "debug"
+  }
+
+  override_resource {
+    target = component.shop
+    values = {
+      exports = { address = "10.0.0.7" }
+    }
   }
 }
 
 run "objects" {
+  module {
+    source = "./tests/render"
+  }
+
   variables {
-    log_level = "debug"
+    manifests = run.shop.manifests
   }
 
   assert {

@@ -10,3 +10,8 @@ output "password" {
     key       = "password"
   }
 }
+
+# For tests/objects.tftest.hcl.
+output "chart" {
+  value = { source = local.source, values = local.values }
+}

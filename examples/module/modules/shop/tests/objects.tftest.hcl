@@ -1,12 +1,25 @@
-override_resource {
-  target = component.shop
-  values = { exports = { address = "10.0.0.7" } }
+variables {
+  namespace = "test"
+}
+
+run "shop" {
+  variables {
+    values = { replicas = 5 }
+  }
+
+  override_resource {
+    target = component.shop
+    values = { exports = { address = "10.0.0.7" } }
+  }
 }
 
 run "replicas_reach_the_deployment" {
+  module {
+    source = "./tests/render"
+  }
+
   variables {
-    namespace = "test"
-    values    = { replicas = 5 }
+    chart = run.shop.chart
   }
 
   assert {

@@ -1,6 +1,0 @@
-data "component_render" "shop" {
-  name      = "shop"
-  namespace = var.namespace
-  source    = local.source
-  values    = local.values
-}

@@ -149,7 +149,7 @@ func TestPolicies(t *testing.T) {
 	w.replace("manifests/app.yaml", recreate, "")
 
 	web := "component.web: Deployment.apps/" + namespace + "/web: container web "
-	w.expect("deny", []string{web + `has the image "registry.example/web:latest" without a version`}, append(variables, "-var=release=latest")...)
+	w.expect("deny", []string{web + "has an image without a version"}, append(variables, "-var=release=latest")...)
 	w.replace("manifests/app.yaml", "        resources:\n          limits:\n            memory: 64Mi\n", "")
 	w.expect("deny", []string{web + "has no limit for memory"}, variables...)
 	w.replace("manifests/app.yaml", "kind: PersistentVolumeClaim\nmetadata:\n  name: data\n", "kind: PersistentVolumeClaim\nmetadata:\n  name: more\n")
@@ -208,7 +208,8 @@ func TestPoliciesParseAsRegoV0(t *testing.T) {
 // The tests of the example pass, and fail if the module passes no log level on.
 func TestTerraformTest(t *testing.T) {
 	w := newWorkspace(t, "terraform-test")
-	if said := w.terraform("test", "-no-color"); !strings.Contains(said, "2 passed, 0 failed") {
+	w.terraform("get")
+	if said := w.terraform("test", "-no-color"); !strings.Contains(said, "3 passed, 0 failed") {
 		t.Errorf("terraform test says:\n%s", said)
 	}
 	w.replace("manifests/shop.yaml", "LOG_LEVEL: ${log_level}", "LOG_LEVEL: info")

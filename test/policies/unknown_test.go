@@ -84,7 +84,7 @@ func TestPoliciesBesideUnknownValues(t *testing.T) {
 	violations := []edit{noPVC, noNamespace, latest, noLimit, recreate}
 	ofObjects := []string{
 		`Deployment.apps/NAMESPACE/web: container web has no limit for memory`,
-		`Deployment.apps/NAMESPACE/web: container web has the image "registry.example/web:latest" without a version`,
+		`Deployment.apps/NAMESPACE/web: container web has an image without a version`,
 		namespaceLeaves,
 		pvcLeaves,
 	}
@@ -129,12 +129,12 @@ func TestPoliciesBesideUnknownValues(t *testing.T) {
 		w.expectVerdicts(namespace, leaving, []string{unknownObjects})
 	})
 
-	t.Run("the replacement of a chart with a lookup gets only the warning", func(t *testing.T) {
+	t.Run("the replacement of a chart with a lookup loses no data", func(t *testing.T) {
 		t.Parallel()
 		w := applied.copy(t)
 		w.useChart(ownNamespace + w.find(filepath.Join(w.path, "manifests/app.yaml"), `(?s).*---\n`) +
 			`{apiVersion: v1, kind: ConfigMap, metadata: {name: more}, data: {a: "{{ len (lookup "v1" "Secret" .Release.Namespace "a") }}"}}`)
-		w.expectVerdicts(namespace, nil, []string{unknownObjects}, "-replace=component.web")
+		w.expectVerdicts(namespace, []string{replacedWeb}, []string{unknownObjects}, "-replace=component.web")
 	})
 
 	t.Run("a destroy is denied", func(t *testing.T) {

@@ -22,10 +22,13 @@ components contains change if {
 	change.mode == "managed"
 }
 
-# The objects that each component has after the apply. Secret values are masked and long ones folded, as in the plan.
-planned contains {"id": id, "component": change.address, "object": json.unmarshal(text)} if {
+# The objects that the apply creates or changes. Secret values are masked and long ones folded, as in the plan.
+# The others are not judged, so a violation that already runs does not block each further plan.
+changed contains {"id": id, "component": change.address, "before": json.unmarshal(before), "object": json.unmarshal(text)} if {
 	some change in components
 	some id, text in change.change.after.objects
+	before := object.get(change.change, ["before", "objects", id], "{}")
+	before != text
 }
 
 # after_unknown.objects is true if not even the names of the objects are known. If only some objects or other
@@ -57,12 +60,17 @@ deny contains sprintf("%s: %s", [change.address, line]) if {
 	regex.match(`^Data deleted:|^Left in the cluster:.* (PersistentVolumeClaim|Namespace|CustomResourceDefinition|CRDs?) `, line)
 }
 
-containers contains {"id": p.id, "component": p.component, "container": container} if {
-	some p in planned
-	some container in p.object.spec.template.spec.containers
+containers_of(workload) := object.get(workload, ["spec", "template", "spec", "containers"], [])
+
+# The containers that are new or change. A new label or number of replicas leaves them alone.
+containers contains {"id": c.id, "component": c.component, "container": container} if {
+	some c in changed
+	some container in containers_of(c.object)
+	not container in containers_of(c.before)
 }
 
-deny contains sprintf("%s: %s: container %s has the image %q without a version", [c.component, c.id, c.container.name, c.container.image]) if {
+# A message can end up in a comment, and an image can come from a sensitive variable. So messages have only names.
+deny contains sprintf("%s: %s: container %s has an image without a version", [c.component, c.id, c.container.name]) if {
 	some c in containers
 	not has_version(c.container.image)
 }
@@ -80,7 +88,7 @@ deny contains sprintf("%s: %s: container %s has no limit for memory", [c.compone
 	not c.container.resources.limits.memory
 }
 
-# This rule is off by default. To turn it on, add --data no-downtime.json.
+# The rules about downtime are off by default. To turn them on, copy no-downtime.json into this folder.
 deny contains sprintf("%s: %s", [change.address, line]) if {
 	data.refuse_downtime == true
 	some change in components
@@ -88,6 +96,40 @@ deny contains sprintf("%s: %s", [change.address, line]) if {
 	some line in split(change.change.after.what_changes, "\n")
 	startswith(line, "Downtime:")
 }
+
+# The overview of a replacement is that of the new component, so it has no line about downtime.
+deny contains sprintf("%s: Downtime: the replacement can end all pods of %s", [change.address, id]) if {
+	data.refuse_downtime == true
+	some change in components
+	"delete" in change.change.actions
+	"create" in change.change.actions
+	not change.change.before.stopped == true
+	some id, text in change.change.before.objects
+	split(id, "/")[0] in {"Deployment.apps", "StatefulSet.apps", "DaemonSet.apps", "ReplicaSet.apps"}
+	workload := json.unmarshal(text)
+	object.get(workload, ["spec", "replicas"], 1) != 0
+	not outlives(change.change.before, workload)
+}
+
+delete_annotation(workload) := lower(workload.metadata.annotations["terraform-provider-component/delete-policy"])
+
+# These workloads keep running when their component is deleted.
+outlives(_, workload) if delete_annotation(workload) in {"orphan", "orphan-on-delete"}
+
+outlives(_, workload) if {
+	not delete_annotation(workload)
+	workload.metadata.annotations["helm.sh/resource-policy"] == "keep"
+}
+
+outlives(attributes, workload) if {
+	not delete_annotation(workload)
+	lower(attributes.delete_policy) == "orphan"
+
+	# Such a component has not applied its present delete_policy.
+	not is_applied_once(attributes)
+}
+
+is_applied_once(attributes) if lower(attributes.reconcile_policy) == "once"
 
 warn contains sprintf("%s: downtime is known only after the apply", [change.address]) if {
 	data.refuse_downtime == true

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
@@ -121,4 +123,38 @@ func TestACrashingPodEndsTheWaitAfterTheDefaultProgressDeadline(t *testing.T) {
 	err := <-s.ended
 	s.wantError(err, "pod_failure_timeout")
 	s.wantOmits(full(err), "progressDeadlineSeconds")
+}
+
+// awaitAfterDeadline starts the action component_wait for a rollout that no apply waits for, and that has missed its
+// progress deadline. It returns when the action has seen that. s.ended then gets its result.
+func awaitAfterDeadline(t *testing.T, spec string) slowRollout {
+	s := startSlowRollout(t, spec, func(c *component.Component) { c.Wait = component.WaitApplied })
+	s.must(<-s.ended)
+	s.missDeadline()
+
+	operator, err := s.newEngine(s.options, nil).Operator(t.Context(), engine.Operation{Component: s.identity()})
+	s.must(err)
+	var hasSeenDeadline atomic.Bool
+	operator.Timeout = patience
+	operator.Say = func(line string) {
+		if strings.Contains(line, "Progress deadline exceeded") {
+			hasSeenDeadline.Store(true)
+		}
+	}
+	go func() { s.ended <- operator.Await(t.Context()) }()
+	s.eventually("the action has seen the deadline", hasSeenDeadline.Load)
+	return s
+}
+
+func TestAnActionOutlastsTheDefaultProgressDeadline(t *testing.T) {
+	s := awaitAfterDeadline(t, "")
+	s.setPod("null")
+	s.must(<-s.ended)
+}
+
+func TestAProgressDeadlineInTheManifestEndsAnAction(t *testing.T) {
+	s := awaitAfterDeadline(t, "progressDeadlineSeconds: 600, ")
+	err := <-s.ended
+	s.wantError(err, "Progress deadline exceeded")
+	s.wantOmits(full(err), "time limit")
 }

@@ -322,6 +322,15 @@ func (s *Snapshot) judge(first *record.Record, leaseState lease) {
 }
 
 // endsWait reports whether an object has failed, unless the last apply came later and may have corrected the cause.
+// As in an apply, Kubernetes' default progress deadline does not count.
 func (s *Snapshot) endsWait(o Object) bool {
-	return !o.Done && o.State == string(status.Failed) && !status.FailedBefore(o.Live, s.Record.Updated)
+	if o.Done || o.State != string(status.Failed) || status.FailedBefore(o.Live, s.Record.Updated) {
+		return false
+	}
+	if o.Live == nil || !status.MissedProgressDeadline(o.Live, status.Result{State: status.Failed, Message: o.Message}) {
+		return true
+	}
+
+	manifest, _ := o.Item.Sent() // An object that was never applied has none.
+	return !status.HasDefaultProgressDeadline(manifest, o.Live)
 }

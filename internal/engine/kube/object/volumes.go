@@ -3,6 +3,8 @@ package object
 import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // HasVolumes reports whether objects of a kind are persistent volumes, or can request some.
@@ -18,6 +20,15 @@ func CompareSizes(a, b any) int {
 		return 0
 	}
 	return first.Cmp(second)
+}
+
+// Capacity returns the real size of a PVC's volume, or nil if it has none.
+func Capacity(pvc map[string]any) any { return jsonvalue.At(pvc, "status", "capacity", "storage") }
+
+// CanAskForLess reports whether a PVC may lower its request to a size, because its volume has not grown that far. Only
+// the versions of Kubernetes that allow this report allocatedResources.
+func CanAskForLess(pvc map[string]any, size any) bool {
+	return jsonvalue.At(pvc, "status", "allocatedResources") != nil && CompareSizes(size, Capacity(pvc)) > 0
 }
 
 // PVCSize is the pointer to the size in a PVC, or in a PVC template.

@@ -77,11 +77,12 @@ func isAggregated(manifest map[string]any, _ fieldpath.Path, _ *unstructured.Uns
 	return manifest["aggregationRule"] != nil
 }
 
-// isLarger reports whether a live volume is larger than its manifest says. It cannot shrink again.
+// isLarger reports whether a live volume is larger than its manifest says. It cannot shrink again, but a request
+// that it has not reached can be corrected.
 func isLarger(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
 	value, _ := fields.At(manifest, at)
 	size, _ := fields.At(live.Object, at)
-	return object.CompareSizes(size, value) > 0
+	return object.CompareSizes(size, value) > 0 && !object.CanAskForLess(live.Object, value)
 }
 
 // isClosedByIstio reports whether istiod has set the failure policy of one of the manifest's webhooks to Fail, as it

@@ -119,7 +119,9 @@ func (f FluxArtifact) fetch(ctx context.Context) ([]byte, error) {
 
 	archive, err = f.checkDigest(place.Through(ctx, maxArchive))
 	if err != nil {
-		return nil, fmt.Errorf("the archive %s can be downloaded neither directly (%w) nor through the API server: %w",
+		return nil, fmt.Errorf("the archive %s can be downloaded neither directly (%w) nor through the API server: %w. "+
+			"If neither gets an answer, Flux's NetworkPolicy allow-egress may be the cause: it only admits pods of Flux's namespace. "+
+			"Add a NetworkPolicy that lets the API server or this machine reach port 9090 of source-controller",
 			place.URL, directErr, err)
 	}
 	return archive, nil

@@ -1,7 +1,9 @@
 package engine_test
 
 import (
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -127,4 +129,34 @@ func TestTheServerIsUnreachableAtPlan(t *testing.T) {
 	if took := time.Since(start); took > 10*time.Second {
 		t.Errorf("it took %v to say so", took)
 	}
+}
+
+// The storage class says whether the apply has to wait for the PVC.
+func TestAnOutageRightAfterTheWriteOfAClaim(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	g := r.newGate()
+	s := r.story("c", claimOfClass(r.growingClass(false), "1Gi"))
+	s.engine = g.engine(r)
+	s.engine.Access().Outage = patience
+	var hasClosed atomic.Bool
+	g.closeAfter(func(line string) bool {
+		isWrite := !strings.HasPrefix(line, "GET") && !strings.Contains(line, "dryRun")
+		return isWrite && strings.Contains(line, "persistentvolumeclaims") && !hasClosed.Swap(true)
+	})
+
+	ended := make(chan error, 1)
+	go func() {
+		_, err := s.apply()
+		ended <- err
+	}()
+	r.eventually("the apply waits for the server", func() bool {
+		asksForServer := func(line string) bool { return strings.HasSuffix(line, "/kube-system") }
+		requests := g.requests()
+		return len(ended) > 0 || slices.ContainsFunc(requests[len(requests)-min(g.refused(), len(requests)):], asksForServer)
+	})
+	g.close(false)
+	r.must(<-ended)
+	r.compare(true, hasClosed.Load())
+	s.wantNothingToDo()
 }

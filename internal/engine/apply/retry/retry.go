@@ -66,7 +66,17 @@ func (b *Budget) Repeat(
 	})
 }
 
-// RetryOutage retries a request during an outage of the API server, which includes transient errors.
+// OutlastOutages returns a context in which each read waits for an API server that restarts, but not beyond the
+// deadline. Call it after the first write.
+func (b *Budget) OutlastOutages(ctx context.Context) context.Context {
+	patience := func() time.Duration { return min(b.access.Outage, b.deadline.Sub(b.access.Now())) }
+	return b.access.ProviderCluster().OutlastOutages(ctx, patience, func() { b.sink.Emit(ctx, waitingForServer) })
+}
+
+var waitingForServer = progress.Waiting("until the API server answers again")
+
+// RetryOutage retries a write during an outage of the API server, which includes transient errors. Reads need no such
+// call; see [Budget.OutlastOutages].
 func (b *Budget) RetryOutage(ctx context.Context, request func() error) error {
 	retries := cluster.RetryPolicy{cluster.Unreachable: b.access.Outage}
 	_, err := b.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) { return nil, request() })
@@ -85,7 +95,7 @@ func AwaitServer(ctx context.Context, s *session.Access, id component.Identity) 
 	ctx, cancel := context.WithTimeout(ctx, s.Outage)
 	defer cancel()
 
-	s.Sink(id).Emit(ctx, progress.Waiting("until the API server answers again"))
+	s.Sink(id).Emit(ctx, waitingForServer)
 	_, err := cluster.Eventually(ctx, func() (struct{}, error) {
 		// Reading the record shows that the server answers. But the cluster may have been recreated at the same
 		// address.

@@ -144,16 +144,24 @@ func (c *Cluster) IsIdentified() bool {
 // when another cluster has got the same address. Call it only after [Cluster.ID].
 func (c *Cluster) ConfirmID(ctx context.Context) error {
 	c.mu.Lock()
-	known := c.id
 	isConfigured := c.idIsConfigured
-	c.mu.Unlock() // Each step of each component asks for the identity, and must not wait for this request.
+	c.mu.Unlock()
 	if isConfigured {
 		// The user has configured the identity, so the UID of kube-system says nothing about it.
 		return nil
 	}
+	return c.compareID(ctx)
+}
+
+// compareID reads the identity of the cluster, and returns [ErrDifferentCluster] if an earlier read has found another.
+func (c *Cluster) compareID(ctx context.Context) error {
+	c.mu.Lock()
+	known := c.id
+	wasRead := known != "" && !c.idIsConfigured
+	c.mu.Unlock() // Each step of each component asks for the identity, and must not wait for this request.
 
 	id, err := c.readID(ctx)
-	if err == nil && id != known {
+	if err == nil && wasRead && id != known {
 		err = fmt.Errorf("%w: its ID, the UID of the namespace kube-system, was %s and is now %s",
 			ErrDifferentCluster, known, id)
 	}
@@ -166,7 +174,8 @@ var ErrDifferentCluster = errors.New("the cluster has changed during this run")
 
 // readID returns the UID of the namespace kube-system, which lasts as long as the cluster.
 func (c *Cluster) readID(ctx context.Context) (string, error) {
-	ns, err := retry(ctx, func() (*metav1.PartialObjectMetadata, error) {
+	// A wait for an outage sends this request itself.
+	ns, err := retryBriefly(ctx, func() (*metav1.PartialObjectMetadata, error) {
 		return c.metadata.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).
 			Get(ctx, metav1.NamespaceSystem, metav1.GetOptions{})
 	})

@@ -31,6 +31,15 @@ const discoveryAttempts = 4
 
 // RoundTrip implements [http.RoundTripper].
 func (t retryTransport) RoundTrip(request *http.Request) (*http.Response, error) {
+	return throughOutage(request.Context(),
+		func() (*http.Response, error) { return t.sendBriefly(request) },
+		func(response *http.Response, err error) bool {
+			return IsOutage(err) || (err == nil && response.StatusCode >= http.StatusInternalServerError)
+		})
+}
+
+// sendBriefly makes the attempts that need no wait for the API server.
+func (t retryTransport) sendBriefly(request *http.Request) (*http.Response, error) {
 	pace := backoff()
 	for attempt := 1; ; attempt++ {
 		response, err := bufferBody(t.next.RoundTrip(request))

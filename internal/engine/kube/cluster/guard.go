@@ -111,7 +111,11 @@ func (c *Cluster) guardedWrite(
 			}
 		}
 
-		written, err := retry(ctx, func() (*unstructured.Unstructured, error) { return send(mode, checkedVersion) })
+		repeat := retryBriefly[*unstructured.Unstructured]
+		if mode == DryRun {
+			repeat = retry
+		}
+		written, err := repeat(ctx, func() (*unstructured.Unstructured, error) { return send(mode, checkedVersion) })
 
 		// A conflict after a check can mean that the object has changed in between. Then check it again.
 		checkMayBeOutdated := err != nil && checkedVersion != "" && ReasonOf(err) == Conflict
@@ -189,7 +193,7 @@ func (c *Cluster) guardedDelete(
 	}
 
 	options := metav1.DeleteOptions{PropagationPolicy: &dependents, Preconditions: conditions}
-	_, err := retry(ctx, func() (struct{}, error) {
+	_, err := retryBriefly(ctx, func() (struct{}, error) {
 		return struct{}{}, c.resource(t, namespace).Delete(ctx, name, options)
 	})
 
@@ -228,7 +232,7 @@ func checkDeletion(ctx context.Context, c *Cluster, live *unstructured.Unstructu
 func readAgain(
 	ctx context.Context, c *Cluster, t object.Type, namespace, name string,
 ) (*unstructured.Unstructured, error) {
-	return retry(ctx, func() (*unstructured.Unstructured, error) {
+	return retryBriefly(ctx, func() (*unstructured.Unstructured, error) {
 		return c.resource(t, namespace).Get(ctx, name, metav1.GetOptions{})
 	})
 }

@@ -10,11 +10,19 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// retry repeats a request while repeating can help, and returns the last answer. It gives up when the pauses of
+// retry is [retryBriefly] for a request that changes nothing. With [Cluster.OutlastOutages], it also waits for an API
+// server that restarts.
+func retry[T any](ctx context.Context, read func() (T, error)) (T, error) {
+	return throughOutage(ctx,
+		func() (T, error) { return retryBriefly(ctx, read) },
+		func(_ T, err error) bool { return IsOutage(err) })
+}
+
+// retryBriefly repeats a request while repeating can help, and returns the last answer. It gives up when the pauses of
 // [backoff] are used up, and honours Retry-After. Requests that are not safe to repeat carry preconditions.
 //
 // Discovery and schema requests do not pass here, because libraries send them. [retryTransport] repeats those.
-func retry[T any](ctx context.Context, request func() (T, error)) (T, error) {
+func retryBriefly[T any](ctx context.Context, request func() (T, error)) (T, error) {
 	pace := backoff()
 	for attempt := 1; ; attempt++ {
 		answer, err := request()
@@ -81,7 +89,7 @@ func (p RetryPolicy) limitFor(reason Reason) time.Duration {
 const UntilDeadline time.Duration = math.MaxInt64
 
 // Repeat repeats a request as long as its policy allows, and returns the last answer. It stops when the context ends.
-// Unlike [retry], it does not limit the number of attempts, and pauses for at most a second.
+// Unlike [retryBriefly], it does not limit the number of attempts, and pauses for at most a second.
 func Repeat[T any](ctx context.Context, retries RetryPolicy, request func() (T, error)) (T, error) {
 	pace := backoff()
 	pace.Steps = 1 << 20

@@ -49,6 +49,15 @@ func Watch(
 		timedOut = time.After(timeout)
 	}
 
+	// The caller has read the record, so the address of the cluster is right.
+	started := time.Now()
+	ctx = s.ProviderCluster().OutlastOutages(ctx, func() time.Duration {
+		if timeout > 0 {
+			return min(s.Outage, timeout-time.Since(started))
+		}
+		return s.Outage
+	}, func() {})
+
 	// The first look needs no change.
 	w.mirrors.notify()
 	changed := w.mirrors.changed

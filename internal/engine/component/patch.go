@@ -18,6 +18,15 @@ func IsPatch(obj *unstructured.Unstructured, prefix string) bool {
 	return r.policy("update-policy", objectUpdatePolicies, "") == string(UpdatePatch)
 }
 
+// AvoidsServerSideApply reports whether the annotations of a manifest have it written by other requests, which accept
+// repeated list items. A Helm hook is recreated unless it has an update policy of its own.
+func AvoidsServerSideApply(obj *unstructured.Unstructured, prefix string) bool {
+	r := annotationReader{annotations: obj.GetAnnotations(), prefix: prefix}
+	policy := UpdatePolicy(r.policy("update-policy", objectUpdatePolicies, ""))
+	isPlainHook := policy == "" && r.annotations["helm.sh/hook"] != ""
+	return isPlainHook || policy == UpdatePatch || policy == UpdateReplace || policy == UpdateRecreate
+}
+
 // IsPatch reports whether the manifest is only a part of an object of somebody else.
 func (w *Want) IsPatch() bool { return w.Policies.Update == UpdatePatch }
 

@@ -13,7 +13,7 @@
 //   - What is the normal form, and what is hashed? normalise.go, digest.go.
 //   - What do the provider's and Helm's annotations say? annotation.go, hook.go.
 //   - What do workloads do? workload.go, autoscaler.go, volumes.go, ports.go.
-//   - What does a pod need? pod_needs.go, pod_start.go, config_read.go.
+//   - What does a pod need? pod_needs.go, pod_start.go, config_read.go, overridden_variables.go.
 //   - Where can secrets be? secret.go, sops.go, url.go.
 //   - How are several errors reported together? problems.go.
 package object

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -37,6 +38,15 @@ func (w *Writer) ApplyExceptReplicas(
 	written, err := w.Apply(ctx, &partial)
 	change.FollowPartialWrite(&partial)
 	return written, err
+}
+
+// mayHaveBeenScaled reports whether an autoscaler outside the component scales a workload that is to be updated. The
+// live replicas decide whether the update sends those of the manifest. During the earlier steps, the autoscaler may
+// have raised them, or a hook may have stopped the workload.
+func (w *Writer) mayHaveBeenScaled(change *decide.Change) bool {
+	_, fixed := change.FixedReplicas()
+	isUpdate := change.Action() == decide.Update && change.Live != nil && !w.RollsBack
+	return fixed && isUpdate && observe.IsScaledByController(w.Access, change.Live)
 }
 
 // Scale sets only the replicas of a workload, so it resets no edit that a hook has made since the update.

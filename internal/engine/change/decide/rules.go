@@ -35,7 +35,8 @@ func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
 	}
 	maps.Copy(after, live.Former)
 	for field, value := range loss.RulesOf(want.Object.Object) {
-		if !Ignores(want, field) {
+		staysScaledUp := field == loss.Replicas && value == live.ScaledFrom
+		if !Ignores(want, field) && !staysScaledUp {
 			after[field] = value
 		}
 	}

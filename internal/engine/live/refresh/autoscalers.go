@@ -3,8 +3,12 @@ package refresh
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -46,4 +50,33 @@ func IgnoreAutoscaled(items []record.Item) {
 			item.Ignored = append(slices.Clip(item.Ignored), object.Replicas)
 		}
 	}
+}
+
+// MarkReplicasPending clears the digests of the workloads whose autoscalers an unfinished apply was to delete. Such an
+// autoscaler is the component's own, so the next apply resets its replicas, and the plan must show that.
+func MarkReplicasPending(rec *record.Record) {
+	for _, item := range rec.Inventory {
+		if item.Phase != record.DeletionScheduled || !object.IsAutoscaler(item.ID.GroupKind()) {
+			continue
+		}
+		content, _ := object.DecodeCanonical(item.Planned) // The comparison reports unreadable JSON.
+		if target := rec.Find(object.ScaleTarget(item.ID, content)); target != nil && target.Digest != record.CreateOnceDigest {
+			target.Digest = ""
+		}
+	}
+}
+
+// raisedReplicas returns the applied and the live replicas of a workload that [observe.IsScaledUp]. For other objects,
+// and if live is nil, both are empty.
+func (r *refresher) raisedReplicas(item *record.Item, live *unstructured.Unstructured) (from string, to int64) {
+	if live == nil || !observe.IsScaledByController(r.in.Access, live) {
+		return "", 0 // Most objects need no decoding.
+	}
+
+	applied, _ := object.DecodeCanonical(item.Planned) // The comparison reports unreadable JSON.
+	if !observe.IsScaledUp(r.in.Access, item, applied, live) {
+		return "", 0
+	}
+	to, _ = object.ReplicasOf(live.Object)
+	return loss.RulesOf(applied)[loss.Replicas], to
 }

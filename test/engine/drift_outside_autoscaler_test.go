@@ -1,0 +1,199 @@
+package engine_test
+
+import (
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+)
+
+// webAt is the Deployment web with a number of replicas, and a tag of its image.
+func webAt(replicas, tag string) string {
+	return strings.Replace(workload("Deployment", "web", "replicas: "+replicas+","), "app:1", "app:"+tag, 1)
+}
+
+// plannedTexts returns what a plan says in "what_changes", "details" and "changes".
+func plannedTexts(p *plan.Plan) string {
+	overview, _ := p.Preview.Overview()
+	details, _ := p.Preview.Details(false)
+	return overview + "\n" + details + "\n" + p.Preview.Planned.Changes["Deployment.apps/"+p.Preview.Component.Namespace+"/web"]
+}
+
+// newScaledFromOutside has one replica in its manifest, which an autoscaler has raised to four.
+func newScaledFromOutside(t *testing.T, policy component.UpdatePolicy) autoscaled {
+	t.Parallel()
+	s := autoscaled{newRig(t).story("c", webAt("1", "1"))}
+	s.component.Defaults.Update = policy
+	s.mustApply()
+	s.scale(scaledWeb, "4")
+	return s
+}
+
+func TestAnOutsideAutoscalerKeepsItsReplicasUntilTheManifestChangesThem(t *testing.T) {
+	t.Parallel()
+	for _, policy := range []component.UpdatePolicy{component.UpdateSSAOverride, component.UpdateSSAMerge, component.UpdateReplace} {
+		t.Run(string(policy), func(t *testing.T) {
+			s := newScaledFromOutside(t, policy)
+			s.wantNothingToDo()
+			s.mustApply()
+			s.wantReplicas(4)
+
+			s.write(webAt("1", "2"))
+			said := plannedTexts(s.mustPlan())
+			s.wantSays(said, "restarts 4 pods")
+			s.wantOmits(said, "replicas")
+			s.wantNoWarning()
+			s.mustApply()
+			s.wantReplicas(4)
+
+			s.write(webAt("2", "3"))
+			s.wantSays(plannedTexts(s.mustPlan()), "replicas 4 -> 2", "restarts 2 pods")
+			s.mustApply()
+			s.wantReplicas(2)
+
+			s.scale(scaledWeb, "3")
+			s.write(webAt("3", "3"))
+			s.wantSays(plannedTexts(s.mustPlan()), "replicas 2 -> 3")
+			s.mustApply()
+
+			s.scale(scaledWeb, "4")
+			s.write(webAt("0", "3"))
+			s.mustApply()
+			s.wantReplicas(0)
+		})
+	}
+}
+
+func TestAnOutsideAutoscalerThatScalesDuringTheRunChangesNoText(t *testing.T) {
+	s := newScaledFromOutside(t, component.UpdateSSAOverride)
+	s.write(webAt("1", "2"))
+	first := s.mustPlan()
+	s.scale(scaledWeb, "2")
+	s.compare(plannedTexts(first), plannedTexts(s.planWithoutRefresh()))
+	_, err := s.applyApproved(s.Context(), first)
+	s.must(err)
+	s.wantReplicas(2)
+
+	t.Log("The autoscaler is at the manifest's number until the apply has begun.")
+	s.scale(scaledWeb, "1")
+	s.write(webAt("1", "3"))
+	s.wire.onceBefore(writesTo("secrets/component.c"), func() { s.scale(scaledWeb, "3") })
+	s.mustApply()
+	s.wantReplicas(3)
+}
+
+func TestOtherReplicasThanThoseOfAnOutsideAutoscalerAreDrift(t *testing.T) {
+	t.Parallel()
+	s := autoscaled{newRig(t).story("c", webAt("2", "1"))}
+	s.mustApply()
+	for name, change := range map[string]func(){
+		"fewer replicas": func() { s.scale(scaledWeb, "1") },
+		"no replicas":    func() { s.scale(scaledWeb, "0") },
+		"an edit":        func() { s.editAs("an-operator", scaledWeb, `{"spec": {"replicas": 3}}`) },
+		"kubectl scale": func() {
+			_, err := s.client(s.named(scaledWeb)).Patch(s.Context(), "web", types.MergePatchType,
+				[]byte(`{"spec": {"replicas": 3}}`), metav1.PatchOptions{FieldManager: "kubectl"}, "scale")
+			s.must(err)
+		},
+		"a lost record": func() {
+			s.scale(scaledWeb, "3")
+			s.remove("Secret/component.c")
+		},
+	} {
+		t.Log(name)
+		change()
+		s.wantSays(plannedTexts(s.mustPlan()), ".spec.replicas")
+		s.mustApply()
+		s.wantReplicas(2)
+	}
+}
+
+func TestAnOutsideAutoscalerOutlastsARepairAndARollback(t *testing.T) {
+	s := newScaledFromOutside(t, component.UpdateSSAOverride)
+	s.edit(scaledWeb, `{"spec": {"template": {"spec": {"containers": [{"name": "x", "image": "registry.example/app:9"}]}}}}`)
+	s.wantOmits(plannedTexts(s.mustPlan()), "replicas")
+	s.mustApply()
+	s.wantReplicas(4)
+
+	s.component.OnNotReady = component.NotReadyRollsBack
+	s.write(webAt("1", "2") + failingLater)
+	_, err := s.apply()
+	s.wantError(err, "rolled back")
+	s.wantReplicas(4)
+	s.write(webAt("1", "1"))
+	s.mustApply()
+	s.wantReplicas(4)
+
+	s.scale(scaledWeb, "3")
+	s.engine = s.onlyReading()
+	s.refresh()
+	s.wantOmits(s.prior.Changes[s.place("Deployment.apps/NAMESPACE/web")], "drifted")
+}
+
+func TestAnOutsideAutoscalerOutlastsATakeover(t *testing.T) {
+	release := newHelmRelease(t, "helm3", webAt("1", "1"))
+	release.must(release.upgrade())
+	s := autoscaled{release.story}
+	s.scale(scaledWeb, "3")
+	release.importIt()
+	s.wantOmits(plannedTexts(s.mustPlan()), "replicas")
+	s.mustApply()
+	s.wantReplicas(3)
+}
+
+// No autoscaler starts a workload that has no replicas.
+func TestAWorkloadOfAnOutsideAutoscalerRunsAgainAfterAHookHasStoppedIt(t *testing.T) {
+	t.Parallel()
+	s := autoscaled{newRig(t).chartStory("c", webAt("2", "1"))}
+	s.mustApply()
+	s.scale(scaledWeb, "3")
+	s.template(webAt("2", "2") + migrationHook)
+	s.wire.onceBefore(writesTo("jobs/migrate"), func() { s.endPodsOf(scaledWeb) })
+	s.mustApply()
+	s.wantReplicas(2)
+}
+
+func TestAnOutsideAutoscalerKeepsItsClaimsUntilAPlanNamesThem(t *testing.T) {
+	t.Parallel()
+	database := func(replicas, tag string) string {
+		return strings.Replace(dbWith("replicas: "+replicas+", "+deletesScaled), "app:1", "app:"+tag, 1)
+	}
+	s := newRig(t).story("c", database("1", "1"))
+	s.mustApply()
+	s.scale(dbSet, "3")
+	s.awaitReplicas(3)
+
+	s.write(database("1", "2"))
+	s.wantNoWarning()
+	said := plannedTexts(s.mustPlan())
+	s.wantSays(said, "restarts 3 pods")
+	s.wantOmits(said, "data-db", "Downtime")
+	s.mustApply()
+	s.compare("data-db-0 data-db-1 data-db-2", s.lastingClaims())
+
+	s.write(database("2", "2"))
+	s.wantSays(s.planWarnings(), "deleted with its data", "data-db-2")
+	s.wantOmits(s.planWarnings(), "data-db-1")
+	s.mustApply()
+	s.awaitReplicas(2)
+	s.compare("data-db-0 data-db-1", s.lastingClaims())
+}
+
+func TestAnAutoscalerThatAFailedApplyHasLeftIsNotOutside(t *testing.T) {
+	s := newAutoscaledDatabase(t, strings.Replace(webAutoscaler, "Deployment, name: web", "StatefulSet, name: db", 1))
+	s.scale(dbSet, "3")
+	s.awaitReplicas(3)
+	fixed := dbWith("replicas: 2," + deletesScaled)
+	s.write(fixed + failingLater)
+	_, err := s.apply()
+	s.wantError(err, "check")
+
+	s.write(fixed)
+	s.wantSays(s.planWarnings(), "deleted with its data", "data-db-2")
+	s.mustApply()
+	s.awaitReplicas(2)
+}

@@ -9,11 +9,13 @@ import (
 
 var topicStaleConfig = &topic{
 	title: "The pods of {n} {object|objects} of component {component} will miss a new configuration",
-	closing: " With Helm, an annotation with a random value or the time restarts these pods at each upgrade. A component keeps that value. " +
+	closing: " With Helm, an annotation with a random value or the time restarts these pods at each upgrade. " +
+		"The component keeps this value, because the chart also uses it elsewhere, or Helm has generated it. " +
 		"To restart pods when their configuration changes, set config_hash = true in the block post_build.",
 }
 
-// StaleConfig names the workloads that rely on a random or timed annotation to get a changed ConfigMap or Secret.
+// StaleConfig names the workloads that rely on a random or timed annotation to get a changed ConfigMap or Secret,
+// if the plan could not generate that annotation again.
 func StaleConfig(p preview.Preview, changes []*decide.Change) (notices []Notice) {
 	// Without generated values, there is no such annotation. In a create, all pods start with the new configuration.
 	if len(p.Desired.Rendered.Generated) == 0 || p.Baseline.IsCreate() {
@@ -27,7 +29,7 @@ func StaleConfig(p preview.Preview, changes []*decide.Change) (notices []Notice)
 			continue
 		}
 
-		changed := changedConfigOf(p, change, changes)
+		changed := p.ChangedConfigOf(change.Want)
 		if len(changed) > 0 &&
 			generated.HasRestartAnnotation(change.Want, p.Desired.Rendered.Generated, p.Desired.HelmGeneratedFields) {
 			line := " " + change.Key + "   reads changed data of " + phrase.Listed(changed)

@@ -150,13 +150,37 @@ func TestAnOutageRightAfterTheWriteOfAClaim(t *testing.T) {
 		_, err := s.apply()
 		ended <- err
 	}()
-	r.eventually("the apply waits for the server", func() bool {
-		asksForServer := func(line string) bool { return strings.HasSuffix(line, "/kube-system") }
-		requests := g.requests()
-		return len(ended) > 0 || slices.ContainsFunc(requests[len(requests)-min(g.refused(), len(requests)):], asksForServer)
-	})
-	g.close(false)
+	g.reopenOnceAwaited(r, ended)
 	r.must(<-ended)
 	r.compare(true, hasClosed.Load())
 	s.wantNothingToDo()
+}
+
+func TestAnActionOutlastsAnOutage(t *testing.T) {
+	t.Parallel()
+	r, g, s := behindGate(t)
+	s.mustApply()
+	e := g.engine(r)
+	e.Access().Outage = patience
+	operator, err := e.Operator(t.Context(), engine.Operation{Component: s.identity()})
+	r.must(err)
+	operator.Timeout, operator.Say = patience, func(string) {}
+
+	g.close(true)
+	ended := make(chan error, 1)
+	go func() { ended <- operator.Await(t.Context()) }()
+	g.reopenOnceAwaited(r, ended)
+	r.must(<-ended)
+}
+
+// reopenOnceAwaited ends an outage when the brief retries of a read are used up, and it asks whether the server is back.
+func (g *faultyGate) reopenOnceAwaited(r *rig, ended chan error) {
+	r.Helper()
+	r.eventually("a read waits for the server", func() bool {
+		asksForServer := func(line string) bool { return strings.HasSuffix(line, "/kube-system") }
+		refused := g.refused()
+		requests := g.requests()
+		return len(ended) > 0 || slices.ContainsFunc(requests[len(requests)-refused:], asksForServer)
+	})
+	g.close(false)
 }

@@ -8,19 +8,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
 // webAt is the Deployment web with a number of replicas, and a tag of its image.
 func webAt(replicas, tag string) string {
 	return strings.Replace(workload("Deployment", "web", "replicas: "+replicas+","), "app:1", "app:"+tag, 1)
-}
-
-// plannedTexts returns what a plan says in "what_changes", "details" and "changes".
-func plannedTexts(p *plan.Plan) string {
-	overview, _ := p.Preview.Overview()
-	details, _ := p.Preview.Details(false)
-	return overview + "\n" + details + "\n" + p.Preview.Planned.Changes["Deployment.apps/"+p.Preview.Component.Namespace+"/web"]
 }
 
 // newScaledFromOutside has one replica in its manifest, which an autoscaler has raised to four.
@@ -106,7 +98,7 @@ func TestOtherReplicasThanThoseOfAnOutsideAutoscalerAreDrift(t *testing.T) {
 	} {
 		t.Log(name)
 		change()
-		s.wantSays(plannedTexts(s.mustPlan()), ".spec.replicas")
+		s.wantSays(plannedTexts(s.mustPlan()), "-> 2")
 		s.mustApply()
 		s.wantReplicas(2)
 	}
@@ -151,8 +143,8 @@ func TestAWorkloadOfAnOutsideAutoscalerRunsAgainAfterAHookHasStoppedIt(t *testin
 	s := autoscaled{newRig(t).chartStory("c", webAt("2", "1"))}
 	s.mustApply()
 	s.scale(scaledWeb, "3")
-	s.template(webAt("2", "2") + migrationHook)
-	s.wire.onceBefore(writesTo("jobs/migrate"), func() { s.endPodsOf(scaledWeb) })
+	s.template(webAt("2", "2") + hookJob("migrate", "pre-upgrade", ""))
+	s.wire.onceBefore(writesTo("jobs/migrate"), func() { s.scale(scaledWeb, "0") })
 	s.mustApply()
 	s.wantReplicas(2)
 }

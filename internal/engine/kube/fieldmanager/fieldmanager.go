@@ -1,8 +1,8 @@
 // Package fieldmanager says who is behind the name of a field manager.
 //
 // No table of names is complete, so the answer [Other] is a guess. A guess may keep a plan quiet about an
-// addition. It never deletes what the plan has not named, and never hides a change to a value that the user wrote,
-// except for replicas that such a manager has raised through the subresource scale.
+// addition. It never deletes what the plan has not named, and never hides a change to a value that the user wrote.
+// The exception is replicas that such a manager has raised through the subresource scale.
 package fieldmanager
 
 import (

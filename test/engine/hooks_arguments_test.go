@@ -45,3 +45,16 @@ func TestWhichArgumentsRunAMigration(t *testing.T) {
 	s.compare("migrate seed", createdBy("values_wo_revision", "2"))
 	s.compare("migrate seed", createdBy("regenerate", "again"))
 }
+
+func TestAnArgumentThatNoTemplateSeesBeginsNoUpgrade(t *testing.T) {
+	t.Parallel()
+	const onlyInstalled = "{{ if .Release.IsInstall }}\n---\n{apiVersion: v1, kind: Secret, metadata: {name: first}}{{ end }}\n"
+	s := newRig(t).chartStory("c", configMapX+hookJob("migrate", "pre-upgrade", "")+"\n"+onlyInstalled)
+	s.mustApply()
+
+	s.component.SkipSchema = true
+	s.component.Inputs = map[string]any{"skip_schema_validation": true, "skip_crds": false, "values_files": []any{}}
+	s.spare(unnoticed, "Secret/NAMESPACE/first")
+	s.compare("", s.createdDuring(func() { s.mustApply() }))
+	s.compare(int64(1), s.prior.Revision)
+}

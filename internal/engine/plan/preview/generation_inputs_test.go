@@ -31,8 +31,12 @@ func TestChangedInputsNameWhatTakesEffectWithAnApply(t *testing.T) {
 	rec.Sensitive = c.SensitiveHash(rec.Key)
 
 	want := []string{
-		"additional_managed_types", "delete_policy", "ignore_fields", "missing_namespaces_policy", "prerequisites",
-		"reapply_interval", "sensitive_fields", "stopped", "update_policy", "values",
+		"accept_chart_digests", "additional_managed_types", "allow_kubeconfig_lookups", "allow_remote_bases", "decryption",
+		"delete_policy", "dependencies", "dependency_update", "export", "helm_version", "ignore_fields",
+		"missing_namespaces_policy", "pass_credentials", "prerequisites", "reapply_interval", "repository_ca_file",
+		"repository_cert_file", "repository_key_file", "repository_password", "repository_username", "sensitive_fields",
+		"skip_crds", "skip_hooks", "skip_schema_validation", "stopped", "target_name", "target_namespace", "update_policy",
+		"values",
 	}
 	if diff := cmp.Diff(want, ChangedInputs(c, &inputs.Set{}, rec)); diff != "" {
 		t.Error(diff)

@@ -36,6 +36,17 @@ const (
 	killedDuringErrand errandMishap = "a kill during the hook"
 )
 
+// errandDetour is a further step in the life of a chart whose post- hook may edit the target.
+type errandDetour string
+
+const (
+	noErrandDetour errandDetour = "none"
+	errandTakeover errandDetour = "a takeover from Helm"
+	errandRepair   errandDetour = "a repair"
+	errandRetry    errandDetour = "a retry after a later hook has failed"
+	errandDropped  errandDetour = "a dropped hook"
+)
+
 // errandTarget is a kind of object with a gate: a field that its manifest leaves open, and that a hook can close.
 type errandTarget struct {
 	id, resource  string
@@ -151,6 +162,7 @@ type errandChart struct {
 	// changesTarget means that each version has another manifest of the target.
 	changesTarget bool
 	mishap        errandMishap
+	detour        errandDetour
 	// reapplies means that the reapply interval has passed at each apply.
 	reapplies bool
 }
@@ -185,15 +197,25 @@ func drawErrandChart(random *rand.Rand) errandChart {
 	if c.mishap == killedDuringErrand && !strings.Contains(c.events, "upgrade") {
 		c.mishap = killedBeforeErrand
 	}
+
+	c.detour = noErrandDetour
+	if c.isMeantToEdit() && c.target != errandCRD {
+		c.detour = oneOf(random, errandTakeover, errandRepair, errandRetry, errandDropped)
+	}
 	return c
 }
 
 func (c errandChart) String() string {
-	return fmt.Sprintf("%s of %s at %s, operator: %t, in crds/: %t, changing: %t, reapplies: %t, mishap: %s",
-		c.work, c.target.resource, c.events, c.isOperator, c.isInCRDs, c.changesTarget, c.reapplies, c.mishap)
+	return fmt.Sprintf("%s of %s at %s, operator: %t, in crds/: %t, changing: %t, reapplies: %t, mishap: %s, detour: %s",
+		c.work, c.target.resource, c.events, c.isOperator, c.isInCRDs, c.changesTarget, c.reapplies, c.mishap, c.detour)
 }
 
 func (c errandChart) isPost() bool { return strings.HasPrefix(c.events, "post-") }
+
+// isMeantToEdit reports whether the chart has a post- hook whose role is made for changing the target.
+func (c errandChart) isMeantToEdit() bool {
+	return c.isPost() && !c.isOperator && c.work != errandDeletes && c.work != errandScales
+}
 
 // edition returns the version of the target that a version of the chart has.
 func (c errandChart) edition(version int) int {

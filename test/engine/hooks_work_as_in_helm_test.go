@@ -22,25 +22,40 @@ import (
 
 // Helm 3 is the oracle. Each seed draws a chart with a hook that works on one of the chart's objects. Helm and the
 // engine each install it, upgrade it twice and uninstall it. After each step, the objects and the runs of Jobs are the
-// same. The next plan is empty, unless it has a hotfix to show.
+// same. The next plan is empty, unless it has a hotfix to show. Some lives also have a takeover, a repair, a retry, or
+// an upgrade that drops the hook.
 //
 // A comment with "Difference" names each documented exception. COMPONENT_TEST_SEED repeats one chart.
 func TestTheWorkOfHooksStaysAsInHelm(t *testing.T) {
 	t.Parallel()
 	helm := testneed.Program(t, "helm3")
-	for _, seed := range testneed.Seeds(200, 36, 158, 167, 177, 182, 214, 324) {
+	for _, seed := range testneed.Seeds(200, 31, 36, 43, 126, 158, 167, 177, 182, 214, 324) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			chart := drawErrandChart(rand.New(rand.NewPCG(seed, 0)))
 			t.Log(chart)
 			o := errandOracle{chart: chart, theirs: newErrandSide(t, helm, chart), ours: newErrandSide(t, helm, chart)}
 
-			o.deploy(1, noErrandMishap)
+			if chart.detour == errandTakeover {
+				o.takeOver(1)
+			} else {
+				o.deploy(1, noErrandMishap)
+			}
 			if chart.mishap == errandRolledBack {
 				o.rollBack(2)
 			}
 			o.deploy(2, chart.mishap)
 			o.deploy(3, noErrandMishap)
+			switch chart.detour {
+			case errandRepair:
+				o.repair(3)
+			case errandRetry:
+				o.retry(4)
+			case errandDropped:
+				o.theirs.hooks = ""
+				o.ours.hooks = ""
+				o.deploy(4, noErrandMishap)
+			}
 			o.uninstall()
 		})
 	}
@@ -176,8 +191,8 @@ func (o errandOracle) deploy(version int, mishap errandMishap) {
 		}
 	}
 	if found := o.ours.beforeWrite.Load(); isUnchanged {
-		// Difference "unchanged object": an upgrade does not write it, so its edits stay.
-		want.Target.IsClosed = want.Target.IsClosed || found.IsClosed
+		// Difference "unchanged object": an upgrade does not write it, so a pre- hook's edits stay, as do those in crds/.
+		want.Target.IsClosed = want.Target.IsClosed || found.IsClosed && (!chart.isPost() || chart.isInCRDs)
 		want.Target.HasHotfix = want.Target.HasHotfix || found.HasHotfix
 	}
 	if chart.clearsJob() && chart.events == "post-install" && !chart.changesTarget && version > 1 {
@@ -237,6 +252,54 @@ func (o errandOracle) apply(mishap errandMishap) (isUnchanged bool) {
 	return isUnchanged
 }
 
+// takeOver lets Helm install a version on both sides, and the engine take over its release.
+func (o errandOracle) takeOver(version int) {
+	for _, side := range []*errandSide{o.theirs, o.ours} {
+		side.use(version, "")
+		side.must(side.upgrade())
+	}
+	o.ours.importIt()
+	o.applyAgain("the takeover", version)
+}
+
+// repair undoes a hotfix on both sides.
+func (o errandOracle) repair(version int) {
+	o.theirs.edit(o.chart.target.id, levelHotfix)
+	o.ours.edit(o.chart.target.id, levelHotfix)
+	o.applyAgain("the repair", version)
+}
+
+// applyAgain compares an apply without a change with an upgrade to the same version, which is all that Helm has.
+func (o errandOracle) applyAgain(step string, version int) {
+	wasClosed := o.ours.target().IsClosed
+	want := o.theirs.outcomeOf(func() { o.theirs.must(o.upgradeWithHelm(version)) })
+	got := o.ours.outcomeOf(func() { o.apply(noErrandMishap) })
+	if !wasClosed {
+		// Difference "no upgrade": without an edit to bring back, no hook runs.
+		want.Target.IsClosed = false
+		want.Jobs = nil
+	}
+	o.compare(step, want, got)
+	o.checkNextPlan(version, got.Target)
+}
+
+// retry lets the last hook of an upgrade fail once on both sides, and repeats that upgrade.
+func (o errandOracle) retry(version int) {
+	for _, side := range []*errandSide{o.theirs, o.ours} {
+		side.use(version, side.giveWork(workingHook{name: "verify", events: "post-upgrade", weight: 9}, failingOnce()))
+	}
+	o.theirs.wantError(o.upgradeWithHelm(version), "verify")
+	_, err := o.ours.apply()
+	o.ours.wantError(err, "verify")
+
+	want := o.theirs.outcomeOf(func() { o.theirs.must(o.upgradeWithHelm(version)) })
+	got := o.ours.outcomeOf(func() { o.apply(noErrandMishap) })
+	// Difference "retry": a hook that has finished does not run again.
+	want.Jobs = slices.DeleteFunc(want.Jobs, func(job string) bool { return job == "errand" })
+	o.compare("the retry", want, got)
+	o.checkNextPlan(version, got.Target)
+}
+
 // rollBack lets the last hook of an upgrade fail on both sides.
 func (o errandOracle) rollBack(version int) {
 	failing := withFailingPods(hookJob("verify", "post-upgrade", `, helm.sh/hook-weight: "9"`))
@@ -275,10 +338,9 @@ func (c errandChart) clearsJob() bool {
 // checkNextPlan expects an empty plan, unless the target has a hotfix or differs from its manifest by a documented rule.
 func (o errandOracle) checkNextPlan(version int, target targetState) {
 	chart := o.chart
-	isMeantToPatch := chart.isPost() && !chart.isOperator && (chart.work == errandPatches || chart.work == errandApplies)
 
-	// Difference "other edits": those of a pre- hook, of an operator's account, and by a PUT are drift.
-	hasOtherEdit := target.IsClosed && !isMeantToPatch
+	// Difference "other edits": those of a pre- hook and of an operator's account are drift.
+	hasOtherEdit := target.IsClosed && !chart.isMeantToEdit()
 	// Difference "scaled or missing object": what a post- hook scales or deletes is drift, unless it is meant to delete that Job.
 	isScaledOrMissing := target.IsScaled || !target.Exists && !chart.clearsJob()
 

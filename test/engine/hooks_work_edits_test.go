@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"errors"
 	"net/http"
 	"strings"
 	"testing"
@@ -54,6 +53,15 @@ func (s *errandStory) wantClosed(want bool) {
 	}
 }
 
+// wantHookRuns applies the component, and checks whether that runs the hook of the target.
+func (s *errandStory) wantHookRuns(want bool) {
+	s.Helper()
+	created := s.createdDuring(func() { s.mustApply() })
+	if got := strings.Contains(created, "errand"); got != want {
+		s.Errorf("the hook has run: %t, want %t", got, want)
+	}
+}
+
 // withEnforcingHook returns a chart whose post- hook closes the gate of the target.
 func withEnforcingHook(t *testing.T, target errandTarget) *errandStory {
 	s := newErrandStory(t, target)
@@ -78,7 +86,7 @@ func TestAWebhookStaysAsItsHookHasLeftIt(t *testing.T) {
 	s.addHook(opening, func(as hookAccount) error { return as.patch(s.target.id, s.target.gate, "Ignore") })
 
 	s.wantSays(s.deploy(1), keptEditsTitle, "failurePolicy (by kubectl-patch), while Job.batch/NAMESPACE/errand ran")
-	s.compare("", s.deploy(2))
+	s.wantSays(s.deploy(2), keptEditsTitle)
 
 	// The reapply interval has passed at each apply. Neither of these runs a hook.
 	s.spare(unnoticed, s.target.id)
@@ -91,32 +99,42 @@ func TestAWebhookStaysAsItsHookHasLeftIt(t *testing.T) {
 	s.mustDestroy()
 }
 
-func TestAKeptEditLastsUntilTheNextUpdateUnlessItIsIgnored(t *testing.T) {
+func TestAKeptEditLastsUntilTheNextUpgradeUnlessItIsIgnored(t *testing.T) {
 	s := newErrandStory(t, errandConfigMap)
 	s.addHook(s.target.hook(afterEachDeployment, "get, patch"), s.target.closeGate)
-	s.wantSays(s.deploy(1), "The object's next update resets them", "use ignore_fields")
+	s.wantSays(s.deploy(1), "The next upgrade resets them", "use ignore_fields")
 
-	s.edit(s.target.id, levelHotfix)
-	s.wantSays(s.plannedDetails(), "debug", "closed")
+	s.use(2)
+	s.wantSays(s.planWarnings(), "resets the edits of hooks", "kubectl-patch while Job.batch/NAMESPACE/errand ran", ".data.gate")
+	s.wantOmits(s.planWarnings(), "modified outside Terraform")
 	s.mustApply()
-	s.wantClosed(false)
+	s.wantClosed(true)
 
 	s.component.IgnoreFields = component.FieldPaths{"ConfigMap/*/target": {s.target.gate}}
 	s.unannounced = []string{s.place(s.target.id)} // The field only leaves the state.
-	s.compare("", s.deploy(2))
+	s.wantHookRuns(false)
+	s.compare("", s.deploy(3))
 	s.edit(s.target.id, levelHotfix)
-	s.mustApply()
+	s.wantHookRuns(false)
 	s.wantClosed(true)
 }
 
-func TestThePlanTellsIfTheReapplyIntervalResetsAKeptEdit(t *testing.T) {
+func TestTheReapplyIntervalSparesAKeptEdit(t *testing.T) {
 	s := withEnforcingHook(t, errandConfigMap)
 	s.deploy(1)
 
-	// The interval removes an added label, but only in an apply that has other work.
+	// In another object, the interval would remove the label in an apply that has other work.
 	s.edit(s.target.id, `{"metadata": {"labels": {"added": "by-hand"}}}`)
 	s.edit("ConfigMap/main", `{"data": {"version": "edited"}}`)
-	s.wantSays(s.planWarnings(), "ConfigMap/NAMESPACE/target", ".data.gate")
+	s.wantHookRuns(false)
+	s.wantClosed(true)
+	s.compare("by-hand", s.mustLive(s.target.id).GetLabels()["added"])
+
+	// With this policy, the label is drift.
+	s.component.Reconcile = component.ReconcileExact
+	s.wantHookRuns(true)
+	s.wantClosed(true)
+	s.compare("", s.mustLive(s.target.id).GetLabels()["added"])
 }
 
 func TestTheWarningAboutAKeptEditShowsNoSecret(t *testing.T) {
@@ -202,18 +220,6 @@ func TestAnEditDuringAHookIsKeptOnlyInTheObjectsOfItsRole(t *testing.T) {
 	s.wantOmits(s.plannedDetails(), "target")
 }
 
-func TestAFailedApplyKeepsNoEdit(t *testing.T) {
-	s := withEnforcingHook(t, errandConfigMap)
-	s.addHook(workingHook{name: "verify", events: "post-install", weight: 5}, func(hookAccount) error {
-		return errors.New("the application does not answer")
-	})
-	s.use(1)
-	result, err := s.apply()
-	s.wantError(err, "verify")
-	s.wantOmits(text(result.Warnings), keptEditsTitle)
-	s.wantSays(s.plannedDetails(), "closed")
-}
-
 func TestARollbackRestoresAKeptEdit(t *testing.T) {
 	s := withEnforcingHook(t, errandWebhook)
 	s.component.OnNotReady = component.NotReadyRollsBack
@@ -262,7 +268,7 @@ func TestTheWorkOfAHooksProgramOutlastsTheReapplyInterval(t *testing.T) {
 		s.editAs(program, s.target.id, `{"data": {"gate": "closed"}}`)
 		return nil
 	})
-	s.deploy(1)
+	s.wantSays(s.deploy(1), keptEditsTitle, "gate (by kube-webhook-certgen)")
 
 	s.spare(unnoticed, s.target.id)
 	s.edit("ConfigMap/main", `{"data": {"version": "edited"}}`)
@@ -274,5 +280,5 @@ func TestTheWorkOfAHooksProgramOutlastsTheReapplyInterval(t *testing.T) {
 	s.editAs(program, s.target.id, `{"data": {"gate": "ajar"}}`)
 	s.wantSays(s.plannedDetails(), "ajar")
 	s.mustApply()
-	s.wantFields(map[string]any{s.target.id + " data.gate": "open"})
+	s.wantClosed(true)
 }

@@ -3,8 +3,10 @@ package engine_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -197,6 +199,17 @@ func (a hookAccount) scale(id string, replicas int) error {
 
 // doNothing is the work of a hook that does not use its rights.
 func doNothing(hookAccount) error { return nil }
+
+// failingOnce returns the work of a hook that only succeeds from its second run on.
+func failingOnce() func(hookAccount) error {
+	var hasRun atomic.Bool
+	return func(hookAccount) error {
+		if !hasRun.Swap(true) {
+			return errors.New("the application does not answer")
+		}
+		return nil
+	}
+}
 
 // killApplyAfter is an apply whose process dies after a request.
 func (s *story) killApplyAfter(last func(request) bool) {

@@ -22,7 +22,8 @@ func TestWhichObjectsAreReadAroundAHook(t *testing.T) {
 		"one that it is meant to patch":       {verbs: "patch", want: true},
 		"none before the upgrade":             {verbs: "patch", isPre: true},
 		"none for the account of an operator": {verbs: "create, patch"},
-		"none that it can only replace":       {verbs: "update"},
+		"one that it is meant to replace":     {verbs: "update", want: true},
+		"none that it may also create":        {verbs: "create, update"},
 		"no other hook":                       {verbs: "patch", traits: []testchange.Trait{testchange.Hook}},
 
 		"a Job that it is meant to delete": {id: job, verbs: "delete", want: true},

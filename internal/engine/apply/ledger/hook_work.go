@@ -6,9 +6,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/drift"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // DeletedByHook records that a post- hook has deleted a Job. If that has done its work, its absence is no drift.
@@ -18,10 +20,10 @@ func (l *Ledger) DeletedByHook(id object.ID) {
 	}
 }
 
-// AcceptEdit lets the version of an object after a hook stand for the answer to its write, so that [Ledger.TakeHashes]
-// hashes it. It returns the accepted edit, or nil. refreshedHash is the one that the last refresh has accepted.
+// AcceptEdit lets the version of an object after a hook stand for the answer to its write, until the next upgrade.
+// It returns the accepted edit, or nil. refreshedHash is the one that the last refresh has accepted.
 func (l *Ledger) AcceptEdit(
-	ctx context.Context, change *decide.Change, before, after *unstructured.Unstructured, refreshedHash string,
+	ctx context.Context, hookKey string, change *decide.Change, before, after *unstructured.Unstructured, refreshedHash string,
 ) (*drift.Edit, error) {
 	item := l.item(change.ID)
 	if item == nil || l.live[change.ID] == nil || change.Policies.Reconcile.WritesOnce() {
@@ -42,24 +44,37 @@ func (l *Ledger) AcceptEdit(
 	}
 
 	c.Live = after
-	edit, err := c.EditSince(ctx, l.access, before)
-	// Only a value that kubectl has set is taken for the work of a hook. A hotfix by a tool such as Argo CD stays drift,
-	// and so does a mere removal, whose author the API server does not note.
-	if err != nil || edit == nil || !edit.ByHand {
+	edit, err := c.EditOfHook(ctx, l.access, before)
+	if edit == nil {
 		return nil, err
 	}
 
+	// The hashes are taken now, because an apply that continues after a failure does not run this hook again.
+	item.Live, err = c.Hash(ctx, l.access)
+	if err != nil {
+		return nil, err
+	}
+	item.ElidedHashes = fields.ElidedHashes(l.record.Key, planned, after.Object)
+
+	edited := edit.Pointers()
+	if item.HookEdit != nil {
+		edited = jsonvalue.Union(edited, item.HookEdit.Fields)
+	}
+	item.HookEdit = &record.HookEdit{Hook: hookKey, Fields: edited}
 	l.live[item.ID] = after
 	l.unwritten[item.ID] = false
-	item.Live = ""
-	item.ElidedHashes = nil
 	return edit, nil
+}
+
+// hasNewHookEdit reports whether this apply has accepted an edit of an object. A write ends the edits of earlier ones.
+func (l *Ledger) hasNewHookEdit(item *record.Item) bool {
+	return item.HookEdit != nil && l.live[item.ID] != nil && !l.unwritten[item.ID]
 }
 
 // isAsApplied reports whether nobody has edited an object since its last write.
 func (l *Ledger) isAsApplied(ctx context.Context, c drift.Comparison, refreshedHash string) (bool, error) {
-	if c.Item.Live == "" && !l.unwritten[c.Item.ID] {
-		// This apply has written the object.
+	if c.Item.Live == "" && !l.unwritten[c.Item.ID] || l.hasNewHookEdit(c.Item) {
+		// This apply has written the object, or an earlier hook of it has.
 		edit, err := c.EditSince(ctx, l.access, l.live[c.Item.ID])
 		return edit == nil, err
 	}

@@ -23,8 +23,8 @@ type Edit struct {
 	Fields *fieldpath.Set
 	// Managers have set the fields. The API server does not note who removes one.
 	Managers []string
-	// ByHand says that one of them is a client such as kubectl, and not a deployment tool.
-	ByHand bool
+	// byHand says that one of them is a client such as kubectl, and not a deployment tool.
+	byHand bool
 	// Before is the object without the edit.
 	Before *unstructured.Unstructured
 }
@@ -34,6 +34,13 @@ type Edit struct {
 // controllers have written is no edit, because they respell values.
 func (c Comparison) EditSince(
 	ctx context.Context, s *session.Access, written *unstructured.Unstructured,
+) (*Edit, error) {
+	return c.editSince(ctx, s, written, func(entry metav1.ManagedFieldsEntry) bool { return isEditor(s, c.Live, entry) })
+}
+
+// editSince returns the removed fields, and the changed ones whose manager counts.
+func (c Comparison) editSince(
+	ctx context.Context, s *session.Access, written *unstructured.Unstructured, counts func(metav1.ManagedFieldsEntry) bool,
 ) (*Edit, error) {
 	if reflect.DeepEqual(comparablePart(c.Planned, written.Object, nil), comparablePart(c.Planned, c.Live.Object, nil)) {
 		// Only what no manifest has is different, such as the status. That usual case needs no schema.
@@ -58,9 +65,9 @@ func (c Comparison) EditSince(
 		}),
 	}
 
-	// Any other changed field is an edit if a person or a tool manages it now.
+	// Any other changed field is an edit if such a manager has it now.
 	for _, entry := range c.Live.GetManagedFields() {
-		if !isEditor(s, c.Live, entry) {
+		if !counts(entry) {
 			continue
 		}
 		owned, err := cluster.FieldsOf(entry)
@@ -71,7 +78,7 @@ func (c Comparison) EditSince(
 		if !set.Empty() {
 			edit.Fields = edit.Fields.Union(set)
 			edit.Managers = jsonvalue.Union(edit.Managers, []string{entry.Manager})
-			edit.ByHand = edit.ByHand || s.Managers().EditsByHand(entry)
+			edit.byHand = edit.byHand || s.Managers().EditsByHand(entry)
 		}
 	}
 

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -12,6 +13,32 @@ type HookRun struct {
 	// Pending are the steps that have not finished; see [HookStep]. An event itself is pending until its
 	// temporary objects are deleted.
 	Pending []string `json:"pending,omitempty"`
+}
+
+// A HookEdit is a change of an object while a post- hook ran that is meant to edit it. It is no drift.
+type HookEdit struct {
+	// Hook is the key of the last such hook. It is empty if the edit is from before format 16.
+	Hook string `json:"hook,omitempty"`
+	// Fields are JSON pointers to the edited fields, or to the maps and lists around them.
+	Fields []string `json:"fields,omitempty"`
+}
+
+// HookEdits returns the edits of hooks by the key of their object, as they were before the running apply.
+func (b Baseline) HookEdits() map[string]*HookEdit {
+	var items []Item
+	if rec := cmp.Or(b.Initial, b.Record); rec != nil && !rec.LacksHookEdits() {
+		items = rec.Inventory
+	} else {
+		items = b.Prior.Items()
+	}
+
+	edits := map[string]*HookEdit{}
+	for _, item := range items {
+		if item.HookEdit != nil {
+			edits[item.Key] = item.HookEdit
+		}
+	}
+	return edits
 }
 
 // HookStep returns the name of the step that runs a hook for a Helm event, such as "pre-upgrade Job.batch/shop/migrate".

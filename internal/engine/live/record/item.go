@@ -80,6 +80,8 @@ type Traits struct {
 	Adopted bool `json:"adopted,omitempty"`
 	// LiveIsNewer means that a CRD has kept the newer content that somebody else has installed.
 	LiveIsNewer bool `json:"superseded,omitempty"`
+	// HookEdit is what a post- hook has done to the applied fields since the object was last written; nil if nothing.
+	HookEdit *HookEdit `json:"hookEdit,omitempty"`
 	// Controlled means that a controller owns the object through an owner reference. If it is also Adopted, it is
 	// orphaned instead of deleted, unless DeleteExplicit is set.
 	Controlled bool `json:"controlled,omitempty"`

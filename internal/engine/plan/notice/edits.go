@@ -17,6 +17,12 @@ var (
 			"Otherwise, the controller and the provider keep overwriting each other. " +
 			`If a tool manages the whole component, set reconcile_policy = "Once". ignore_changes has no effect on drift.`,
 	}
+	// topicHookEditsReset is for those that a post- hook has changed.
+	topicHookEditsReset = &topic{
+		title: "The apply resets the edits of hooks in {n} {object|objects} of component {component}",
+		closing: " As with Helm, each upgrade resets these fields before its hooks can set them again. " +
+			"To keep their values, add them to ignore_fields.",
+	}
 	// topicAdditionsRemoved is for added fields that the apply removes.
 	topicAdditionsRemoved = &topic{
 		title:           modifiedOutside,

@@ -53,8 +53,8 @@
 //   - Which data is lost? losses.go, approved_losses.go.
 //   - What stays although it is no longer rendered? prune.go if it has data, still_used.go if the manifests use it,
 //     postponed.go if pods do, passwords*.go if a volume does, and no_longer_rendered.go for hooks.
-//   - Which manual edits are removed? removed_edits.go, change/decide/removed_edits.go.
 //   - Which workloads restart? restarts.go, disruptions.go, unmasked.go, scaled.go, changed_config.go.
+//   - Which manual edits are removed? removed_edits.go, change/decide/removed_edits.go. For those of hooks, hook_edits.go.
 //   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.
 //   - What does a Helm takeover change, and which CRDs does it skip? helm_takeover.go, skipped_crds.go.
 //   - Does another key mean the same object? keys.go, report/takeover.go.

@@ -1,0 +1,177 @@
+package engine_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+)
+
+func TestAKeptEditOutlivesAFailedApply(t *testing.T) {
+	s := withEnforcingHook(t, errandConfigMap)
+	s.addHook(workingHook{name: "verify", events: "post-install", weight: 5}, failingOnce())
+	s.use(1)
+	result, err := s.apply()
+	s.wantError(err, "verify")
+	s.wantSays(text(result.Warnings), keptEditsTitle)
+	s.wantOmits(s.plannedDetails(), "closed")
+	s.wantHookRuns(false)
+	s.wantClosed(true)
+}
+
+func TestAKeptEditOutlivesAKilledApply(t *testing.T) {
+	s := newErrandStory(t, errandConfigMap)
+	s.addHook(s.target.hook("post-upgrade", "get, patch"), s.target.closeGate)
+	s.addHook(workingHook{name: "verify", events: "post-upgrade", weight: 5}, doNothing)
+	s.deploy(1)
+
+	s.use(2)
+	jobs := 0
+	s.killApplyAfter(func(q request) bool {
+		if q.writes() && createsJob(q) {
+			jobs++
+		}
+		return jobs == 2
+	})
+	s.wantClosed(true)
+	s.wantOmits(s.plannedDetails(), "closed")
+}
+
+func TestARepairOfAnEditedObjectRunsTheHookAgain(t *testing.T) {
+	s := withEnforcingHook(t, errandWebhook)
+	s.deploy(1)
+
+	s.edit(s.target.id, levelHotfix)
+	s.wantSays(s.plannedDetails(), "debug")
+	s.wantSays(s.planWarnings(), "modified outside Terraform")
+	s.wantHookRuns(true)
+	s.wantClosed(true)
+
+	s.remove(s.target.id)
+	s.wantHookRuns(true)
+	s.wantClosed(true)
+}
+
+func TestTheRepairOfAStoppedComponentRunsNoHook(t *testing.T) {
+	s := withEnforcingHook(t, errandConfigMap)
+	s.deploy(1)
+	s.component.Stopped = true
+	s.edit(s.target.id, levelHotfix)
+	created := s.createdDuring(func() {
+		_, err := s.apply()
+		s.must(err)
+	})
+	s.compare("", created)
+	s.wantNothingToDo()
+}
+
+func TestAnUpgradeEndsTheEditOfAHookThatItDrops(t *testing.T) {
+	t.Parallel()
+	// dropping returns an installed chart whose hook depends on a value.
+	dropping := func(t *testing.T) *errandStory {
+		s := withEnforcingHook(t, errandConfigMap)
+		s.hooks = "{{ if not .Values.lax }}" + s.hooks + "{{ end }}"
+		s.deploy(1)
+		return s
+	}
+	drop := func(s *errandStory) {
+		s.component.Values = map[string]any{"lax": true}
+		s.component.Inputs = map[string]any{"values": s.component.Values}
+	}
+
+	t.Run("even if no manifest changes", func(t *testing.T) {
+		s := dropping(t)
+		drop(s)
+		s.wantHookRuns(false)
+		s.wantClosed(false)
+	})
+
+	t.Run("even if its first attempt fails", func(t *testing.T) {
+		s := dropping(t)
+		drop(s)
+		s.addHook(workingHook{name: "migrate", events: "pre-upgrade"}, failingOnce())
+		s.use(1)
+		_, err := s.apply()
+		s.wantError(err, "migrate")
+		s.wantClosed(true)
+		s.mustApply()
+		s.wantClosed(false)
+	})
+}
+
+func TestAChangedFileAloneResetsNoEditUnlessHooksRun(t *testing.T) {
+	t.Parallel()
+	for events, runs := range map[string]bool{"post-install": false, afterEachDeployment: true} {
+		t.Run(events, func(t *testing.T) {
+			s := newErrandStory(t, errandConfigMap)
+			s.addHook(s.target.hook(events, "get, patch"), s.target.closeGate)
+			s.deploy(1)
+
+			s.use(1)
+			files, _ := s.component.Source.(source.Files)
+			files["templates/main.yaml"] += "\n# a comment"
+			planned := s.mustPlan()
+			s.compare(runs, !planned.NothingToDo)
+			s.compare(runs, planned.Preview.Planned.ResetsHookEdit[s.place(s.target.id)])
+
+			// Neither does the apply that records the file.
+			s.edit("ConfigMap/main", `{"data": {"version": "edited"}}`)
+			s.wantHookRuns(runs)
+			s.wantClosed(true)
+		})
+	}
+}
+
+func TestAnUpgradeEndsAHotfixFromTheTimeOfAHook(t *testing.T) {
+	s := newErrandStory(t, errandWorkloads[0])
+	const image = "/spec/template/spec/containers/0/image"
+	s.addHook(s.target.hook("post-install", "get, patch"), func(as hookAccount) error {
+		return as.patch(s.target.id, image, "hotfix")
+	})
+	s.deploy(1)
+
+	s.use(2)
+	s.compare(overview.RestartPossible, s.mustPlan().Preview.Planned.Restarts[s.place(s.target.id)])
+	s.mustApply()
+	s.wantOmits(canonical(s.mustLive(s.target.id).Object["spec"]), "hotfix")
+}
+
+func TestTheEditsOfHooksSurviveARecordThatDoesNotNoteThem(t *testing.T) {
+	s := withEnforcingHook(t, errandSecret)
+	s.deploy(1)
+	s.forgetHookEdits()
+	s.wantNothingToDo()
+
+	// The first apply notes the edit, although it does not write the object.
+	s.edit("ConfigMap/main", `{"data": {"version": "edited"}}`)
+	s.wantHookRuns(false)
+	s.wantClosed(true)
+	for key, item := range s.record().Keys() {
+		s.compare(strings.HasSuffix(key, "/target"), item.HookEdit != nil)
+	}
+
+	s.forgetHookEdits()
+	s.edit(s.target.id, levelHotfix)
+	s.wantHookRuns(true)
+	s.wantClosed(true)
+
+	s.forgetHookEdits()
+	s.hooks = ""
+	s.deploy(2)
+	s.wantClosed(false)
+}
+
+// forgetHookEdits makes the record one that was last applied in format 15.
+func (s *errandStory) forgetHookEdits() {
+	s.Helper()
+	store := record.NewStore(s.others, s.component.Namespace, s.component.Name)
+	rec, err := store.Load(s.Context())
+	s.must(err)
+	rec.MigratedFrom = 15
+	for i := range rec.Inventory {
+		rec.Inventory[i].HookEdit = nil
+	}
+	s.must(store.Save(s.Context(), rec))
+}

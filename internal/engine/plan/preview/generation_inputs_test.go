@@ -35,7 +35,7 @@ func TestChangedInputsNameWhatTakesEffectWithAnApply(t *testing.T) {
 		"delete_policy", "dependencies", "dependency_update", "export", "helm_version", "ignore_fields",
 		"missing_namespaces_policy", "pass_credentials", "prerequisites", "reapply_interval", "repository_ca_file",
 		"repository_cert_file", "repository_key_file", "repository_password", "repository_username", "sensitive_fields",
-		"skip_crds", "skip_hooks", "skip_schema_validation", "stopped", "target_name", "target_namespace", "update_policy",
+		"skip_crds", "skip_schema_validation", "stopped", "target_name", "target_namespace", "update_policy",
 		"values",
 	}
 	if diff := cmp.Diff(want, ChangedInputs(c, &inputs.Set{}, rec)); diff != "" {

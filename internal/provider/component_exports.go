@@ -24,8 +24,7 @@ func exportAttributes() map[string]schema.Attribute {
 			Optional: true,
 			MarkdownDescription: "Fields of live objects to use in other objects or resources, by a name of your choice. Objects of " +
 				"later waves use `${name}`, and other resources `exports.name`. The apply waits until the fields exist, for at " +
-				"most `ready_timeout`. See [Pass a value to another " +
-				"resource](../guides/several-components.md#pass-a-value-from-the-cluster-to-another-resource).",
+				"most `ready_timeout`.",
 			NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 				"object": schema.StringAttribute{
 					Required:            true,

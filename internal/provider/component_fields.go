@@ -18,14 +18,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-const fieldPathsText = " The keys are [patterns](../guides/shared-objects.md#ignore-a-field) such as " +
+const fieldPathsText = " The keys are [patterns](../guides/reading-a-plan.md) such as " +
 	"`Deployment.apps/*/web`, and the values are JSON pointers."
 
 // fieldAttributes returns the attributes that select single fields of objects.
 func fieldAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
-		"ignore_fields": fieldPathsAttribute("Fields that controllers or other tools change, such as `/spec/replicas` with an "+
-			"autoscaler outside the component. The provider sets them when it creates an object or their list item. After that, "+
+		"ignore_fields": fieldPathsAttribute("Fields that controllers or other tools change, such as a `caBundle` that a script "+
+			"renews. The provider sets them when it creates an object or their list item. After that, "+
 			"it neither compares nor changes them."+
 			fieldPathsText, fieldPathsValidator(checkIgnoredField)),
 		"sensitive_fields": fieldPathsAttribute("Fields to mask in `objects` and in all messages, like the data of a Secret. The plan shows "+

@@ -22,9 +22,7 @@ func reconcilePolicyAttribute() schema.Attribute {
 			"and stops updating its objects once the component " +
 			"has been ready. It then ignores drift, and only warns about changed inputs. " +
 			"You can still destroy the component. " +
-			"See [Install once](../guides/shared-objects.md#install-once-then-let-go). " +
 			"With `Exact`, fields that were added with kubectl count as drift. " +
-			"See [Detect drift](../guides/pipelines.md#detect-drift). " +
 			"Accepted values, in any letter case: `Once`, `Exact`. " +
 			"Default: every apply reconciles the objects.",
 		Validators: []validator.String{validate.Policy(nil, policyValues("reconcile_policy")...)},

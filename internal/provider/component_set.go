@@ -63,7 +63,7 @@ func setAttributes() map[string]schema.Attribute {
 			},
 		}, warnOfDroppedBackslashes()),
 		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. "+
-			"`objects` [masks](../guides/values-and-secrets.md#pass-a-secret) what derives from them. Terraform keeps them in its "+
+			"`objects` masks what derives from them. Terraform keeps them in its "+
 			"state.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax},
 			"type":  kind,

@@ -133,7 +133,7 @@ func (m *overviewModel) setReports(reports []*health.Report) {
 }
 
 // healthLink leads to the meaning of each word for the health.
-const healthLink = "[Health](../guides/rules-runs.md#health)"
+const healthLink = "[Check status and recover](../guides/restoring.md)"
 
 // healthWords lists the words for the health of a component.
 func healthWords() string {

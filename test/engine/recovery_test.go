@@ -45,7 +45,7 @@ func (s *story) restoreWarning() string {
 	}
 	said := text(warnings)
 	s.wantSays(said, "restore its backup first", "before you apply", "if the chart generates passwords",
-		"Released", "Restore and recover")
+		"Released", "Check status and recover")
 	s.wantOmits(said, "-replace", "empty")
 	return said
 }

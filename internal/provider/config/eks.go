@@ -31,8 +31,7 @@ func eksSchema() schema.SingleNestedBlock {
 
 	return schema.SingleNestedBlock{
 		MarkdownDescription: "Login to Amazon EKS without the AWS CLI. The provider signs a token with the AWS credentials of the " +
-			"machine, and renews it before it expires. You cannot combine this block with other credentials. See [Amazon " +
-			"EKS](" + guides + "cloud-cluster.md#amazon-eks).",
+			"machine, and renews it before it expires. You cannot combine this block with other credentials.",
 		Attributes: map[string]schema.Attribute{
 			"cluster_name": text("Name of the EKS cluster. It is required."),
 			"region":       text("Region of the cluster. Default: `AWS_REGION`, or the region of the profile."),

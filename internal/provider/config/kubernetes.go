@@ -18,10 +18,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-// guides begins the links in descriptions. They appear on the provider's first page, where the registry
-// breaks relative links.
-const guides = "https://github.com/kubewave/terraform-provider-component/blob/main/docs/guides/"
-
 // kubernetesBlock is the provider's "kubernetes" block. It is an object and not a struct with fields, because each
 // option can be unknown, and because most options are handled in the same way.
 type kubernetesBlock struct{ types.Object }
@@ -139,7 +135,7 @@ func kubernetesSchema() schema.SingleNestedBlock {
 	return schema.SingleNestedBlock{
 		MarkdownDescription: "Connection to the main cluster. Set a kubeconfig (`config_path`, `config_paths` or `config_raw`), a `host` " +
 			"with credentials, or `in_cluster`. You can combine a kubeconfig with a `host` and other credentials. The provider ignores " +
-			"`KUBECONFIG`. See [Connect to clusters](" + guides + "connections.md).",
+			"`KUBECONFIG`. See the guide \"Connect to clusters\".",
 		Attributes: connectionAttributes(describeVariable),
 		Blocks:     map[string]schema.Block{"exec": execSchema(), "eks": eksSchema()},
 	}

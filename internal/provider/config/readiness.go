@@ -20,8 +20,8 @@ func readinessRulesOption() schema.Attribute {
 	return schema.StringAttribute{
 		Optional: true,
 		MarkdownDescription: "How the provider decides whether a custom resource is ready. `operators` (default): by kstatus, the " +
-			"conventions that operators share, and rules for common operators. `kstatus`: by kstatus alone. See [Define when an " +
-			"object is ready](" + guides + "waves-and-readiness.md#define-when-an-object-is-ready).",
+			"conventions that operators share, and rules for common operators. `kstatus`: by kstatus alone. " +
+			"See the guide \"Control order and readiness\".",
 		Validators: []validator.String{validate.OneOf(rulesOfOperators, rulesOfKstatus)},
 	}
 }

@@ -55,8 +55,7 @@ func registriesSchema() schema.ListNestedBlock {
 
 	return schema.ListNestedBlock{
 		MarkdownDescription: "Credentials and certificates for the servers of sources. For each source, the provider uses the block with " +
-			"the longest matching `url`. Without one, it falls back to [the logins of Docker, Helm, " +
-			"AWS and Google Cloud](" + guides + "sources.md#credentials).",
+			"the longest matching `url`. Without one, it falls back to the logins of Docker, Helm, AWS and Google Cloud.",
 		NestedObject: schema.NestedBlockObject{Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true,

@@ -1,7 +1,7 @@
 # Rules for operators whose status the general rules do not understand. The first entry for a kind counts.
 # Paused objects are always ready. needs and waits only apply to objects that have a status, and are ready for kstatus.
 #
-#   operator  the name in messages, and on the page "Known operators" of the manual
+#   operator  the name in messages, and in the guide "Control order and readiness"
 #   kinds     patterns for Kind.group
 #   ready     expressions like those of waits. Each gives the reason why the object is ready, whatever other rules say.
 #   needs     conditions that must exist and be true

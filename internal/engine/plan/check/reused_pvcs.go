@@ -139,7 +139,7 @@ func (f *findings) howToVacate(ctx context.Context, former removedWorkload, pvc 
 		return "First apply this change with stopped = true. Set stopped = false only when the former pods are gone."
 	case former.runsOn(pvc):
 		return "First apply stopped = true with the former names and version. Then apply the change, and set stopped = false. " +
-			`For hooks and the reconcile policy once, see "Rename a workload and keep its volume" in the guide "Delete safely".`
+			`For hooks and the reconcile policy once, see "Rename a workload and keep its volume" in the guide "Rename, stop and delete".`
 	case f.hasEndingPod(ctx, former, pvc):
 		return "The former pods are terminating. Wait until they are gone, and run the same command again."
 	}

@@ -26,12 +26,13 @@ type edit struct {
 	after  string
 }
 
-// editsOfChangelog returns the edits that the upgrade steps print, in their order.
+// editsOfChangelog returns the edits that the steps from the last release print, in their order.
 func editsOfChangelog(t *testing.T) (edits []edit) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root, "CHANGELOG.md"))
 	must(t, err)
-	for _, block := range diffBlock.FindAllStringSubmatch(string(text), -1) {
+	steps, _, _ := strings.Cut(string(text), "\n### Upgrade steps for earlier builds\n")
+	for _, block := range diffBlock.FindAllStringSubmatch(steps, -1) {
 		for _, found := range hunk.FindAllStringSubmatch(block[1], -1) {
 			pattern := strings.NewReplacer(" ", " +", "NAME", `(\w+)`).Replace(regexp.QuoteMeta(found[1]))
 			after := strings.TrimSpace(addedMark.ReplaceAllString(found[2], ""))

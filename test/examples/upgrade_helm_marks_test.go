@@ -16,7 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// These tests check what docs/earlier-builds says about charts that look up their own objects.
+// These tests check what CHANGELOG.md says about charts that look up their own objects.
 
 // applyWithoutHelmMarks applies a chart with the template, and with a release whose lookups lack Helm's marks.
 func (u upgrade) applyWithoutHelmMarks(t *testing.T, earlier, template string) *example {

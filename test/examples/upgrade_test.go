@@ -170,7 +170,7 @@ var (
 	objectsOfComponent    = regexp.MustCompile(`\bcomponent\.\w+\.objects\b`)
 )
 
-// followUpgradeGuide makes the two edits that the upgrade guide asks for.
+// followUpgradeGuide makes the two edits that CHANGELOG.md asks for from state version 0.
 func (e *example) followUpgradeGuide() {
 	e.t.Helper()
 	main := filepath.Join(e.work, "main.tf")

@@ -24,7 +24,7 @@ func TestContributingSetsTheFlagsOfTheScripts(t *testing.T) {
 // An update of a module can raise the line "go", after which the Go that users have installed builds nothing.
 func TestThePagesNameTheGoOfTheModule(t *testing.T) {
 	want := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(readFile(t, "go.mod"))[1]
-	for _, page := range []string{"README.md", "CONTRIBUTING.md", "docs/guides/installing.md", "docs/guides/terraform-cloud.md"} {
+	for _, page := range []string{"README.md", "CONTRIBUTING.md", "docs/guides/installing.md"} {
 		if !strings.Contains(readFile(t, page), "Go "+want+",") {
 			t.Errorf("%s does not name Go %s, which go.mod requires", page, want)
 		}

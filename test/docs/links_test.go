@@ -36,25 +36,37 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// The README links only the first pages, so the index must lead to all others.
-func TestIndexListsAllGuides(t *testing.T) {
-	pages, err := fs.Glob(os.DirFS(path.Join(root, "docs")), "guides/*.md")
+// GitHub has no side bar, so the README must lead to all guides.
+func TestReadmeListsAllGuides(t *testing.T) {
+	pages, err := fs.Glob(os.DirFS(root), "docs/guides/*.md")
 	if err != nil || len(pages) == 0 {
 		t.Fatalf("found no guides: %v", err)
 	}
-	index := readFile(t, "docs/index.md")
+	readme := readFile(t, "README.md")
 	for _, page := range pages {
-		if !strings.Contains(index, page+")") {
-			t.Errorf("docs/index.md: add a link to %s", page)
+		if !strings.Contains(readme, "("+page+")") {
+			t.Errorf("README.md: add a link to %s", page)
+		}
+	}
+}
+
+// sideBar has the groups in which the registry shows the guides. It sorts them by name.
+var sideBar = []string{"1. Start", "2. Deploy", "3. Operate", "4. Migrate", "5. Reference"}
+
+func TestGuidesAreInTheSideBar(t *testing.T) {
+	for name, page := range read(t, path.Join(root, "docs/guides")) {
+		if !slices.ContainsFunc(sideBar, func(group string) bool { return strings.Contains(page, "\nsubcategory: \""+group+"\"\n") }) {
+			t.Errorf("docs/guides/%s: set its subcategory to one of %q", name, sideBar)
 		}
 	}
 }
 
 // The registry serves the first page without a final slash, so a relative link would lead one level too high.
-func TestFirstPageHasNoRelativeLinks(t *testing.T) {
+// An absolute link would lead out of the registry.
+func TestFirstPageLinksToNoOtherPage(t *testing.T) {
 	for _, match := range linkTarget.FindAllStringSubmatch(withoutCode(t, os.DirFS(root), "docs/index.md"), -1) {
-		if target := match[1]; !strings.HasPrefix(target, "https://") && !strings.HasPrefix(target, "#") {
-			t.Errorf("docs/index.md: make the link to %s absolute", target)
+		if target := match[1]; !strings.HasPrefix(target, "#") {
+			t.Errorf("docs/index.md: name the guide's title instead of a link to %s", target)
 		}
 	}
 }

@@ -16,9 +16,6 @@ var (
 	namedGuide = regexp.MustCompile(`(?:"([^"]+)" in )?the guide "([^"]+)"`)
 )
 
-// gitOpsTools are the values of the verb in `the guide "Migrate from %[1]s"`.
-var gitOpsTools = []string{"Flux", "Argo CD"}
-
 // A message has no links, so users search the manual for the title that it names.
 func TestMessagesNameExistingTitles(t *testing.T) {
 	guides := map[string]string{}
@@ -40,37 +37,24 @@ func TestMessagesNameExistingTitles(t *testing.T) {
 	if named == 0 {
 		t.Error("found no message that names a guide")
 	}
+	for _, title := range missingTitles(readFile(t, "docs/index.md"), guides) {
+		t.Errorf("docs/index.md: the manual lacks the title %q", title)
+	}
 }
 
 // missingTitles returns the guides and sections that a message names and that do not exist. guides has the pages by title.
 func missingTitles(text string, guides map[string]string) []string {
 	var missing []string
 	for _, match := range namedGuide.FindAllStringSubmatch(text, -1) {
-		section := match[1]
-		for _, title := range possibleTitles(match[2]) {
-			page, exists := guides[title]
-			if !exists {
-				missing = append(missing, title)
-			} else if section != "" && !hasSection(page, section) {
-				missing = append(missing, section)
-			}
+		section, title := match[1], match[2]
+		page, exists := guides[title]
+		if !exists {
+			missing = append(missing, title)
+		} else if section != "" && !hasSection(page, section) {
+			missing = append(missing, section)
 		}
 	}
 	return missing
-}
-
-// possibleTitles returns a title as users see it: once for each tool if it has a formatting verb.
-func possibleTitles(title string) []string {
-	const verb = "%[1]s"
-	if !strings.Contains(title, verb) {
-		return []string{title}
-	}
-
-	var titles []string
-	for _, tool := range gitOpsTools {
-		titles = append(titles, strings.ReplaceAll(title, verb, tool))
-	}
-	return titles
 }
 
 func hasSection(page, section string) bool {
@@ -90,7 +74,6 @@ func TestMissingTitles(t *testing.T) {
 		`See "Run" in the guide "Recipes".`:              {"Run"},
 		`See "Suspend" in the guide "Recipes".`:          {"Suspend"},
 		`See "Comment" in the guide "Recipes".`:          {"Comment"},
-		`Follow the guide "Migrate from %[1]s".`:         {"Migrate from Argo CD"},
 		`See the guide "Recipes", or the guide "Other".`: {"Other"},
 	} {
 		if got := missingTitles(text, guides); !slices.Equal(got, want) {

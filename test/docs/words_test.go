@@ -41,15 +41,12 @@ func TestWordsOfTheManual(t *testing.T) {
 	}
 }
 
-// wordOfTheCode matches terms of the code. The pages of rules define one of them, the inventory.
+// wordOfTheCode matches terms of the code.
 var wordOfTheCode = regexp.MustCompile(`(?i)\b(private\s+state|inventory|fingerprints?|ledger|forecasts?|stor(y|ies))\b`)
 
 func TestGuidesUseNoWordsOfTheCode(t *testing.T) {
 	for name, page := range read(t, root+"/docs/guides") {
 		for _, word := range wordOfTheCode.FindAllString(strings.Join(sentences(page), "\n"), -1) {
-			if strings.HasPrefix(name, "rules-") && strings.EqualFold(word, "inventory") {
-				continue
-			}
 			t.Errorf("docs/guides/%s: users do not know the term %q. Say what they see instead", name, word)
 		}
 	}

@@ -5,7 +5,7 @@ type Exception string
 
 const noException Exception = ""
 
-// These are sentences of the pages of rules. A test checks that they are still there.
+// These are sentences of the guides. A test checks that they are still there.
 const (
 	recordIsNoObject       Exception = "The record is the Secret `component.NAME` in the component's namespace, split into several if it is large."
 	blueprintHasVersion    Exception = "Each content of a [blueprint](blueprints.md) is an immutable version"

@@ -414,7 +414,7 @@ func TestExceptionsQuoteTheContract(t *testing.T) {
 		}
 		return string(text)
 	}
-	pages, err := filepath.Glob("../../../docs/guides/rules-*.md")
+	pages, err := filepath.Glob("../../../docs/guides/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -429,7 +429,7 @@ func TestExceptionsQuoteTheContract(t *testing.T) {
 	}
 	for _, quote := range quotes {
 		if !strings.Contains(contract, quote[1]) {
-			t.Errorf("no page of rules says %q", quote[1])
+			t.Errorf("no guide says %q", quote[1])
 		}
 	}
 }

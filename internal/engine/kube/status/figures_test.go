@@ -46,7 +46,7 @@ func samples(t *testing.T, file string) (healthy, unhealthy []sample) {
 	return healthy, unhealthy
 }
 
-// The guide on readiness quotes these figures. With -v, the test lists the objects that it gets wrong.
+// docs/benchmarks/corpus.md quotes these figures. With -v, the test lists the objects that it gets wrong.
 func TestFiguresOfRealOperators(t *testing.T) {
 	for file, c := range map[string]struct {
 		judge func(*unstructured.Unstructured) Result

@@ -25,7 +25,7 @@ var sampledLives = map[string]string{"podinfo": "prod", "bitnami-postgresql": "d
 // helm_release. Another third go on with a second installation, which has a troubled past and only the judge as its oracle.
 // In the long run, each life also draws a circumstance.
 //
-// A comment with "Difference" marks each exception, which the pages of rules state. COMPONENT_TEST_SEED repeats a run.
+// A comment with "Difference" marks each exception, which the guides state. COMPONENT_TEST_SEED repeats a run.
 func TestAccHelmReleaseOfTheCorpus(t *testing.T) {
 	acceptance(t)
 	charts, seeds := corpusSetups(t), testneed.Seeds(2, 1)

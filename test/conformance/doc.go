@@ -1,7 +1,7 @@
 // Package conformance tests the semantics of components with stories: what is applied, what others
 // change in the cluster in the meantime, and which objects exist in the end. It contains only tests.
 //
-// The stories in the folder stories are our own. They follow the pages of rules row by row, for readers who
+// The stories in the folder stories are our own. They give each rule an example, for readers who
 // know component-operator but not Go. They run on a real API server.
 //
 // TestRecorded plays the stories in testdata, which were recorded with component-operator. The cluster

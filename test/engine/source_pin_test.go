@@ -16,7 +16,7 @@ import (
 )
 
 // A component that is on its way keeps the revision that it started with, also when its first creation has
-// failed, after which Terraform has no state (rules-sources.md, "References that move").
+// failed, after which Terraform has no state (sources.md).
 func TestSticky(t *testing.T) {
 	t.Parallel()
 	for name, from := range map[string]func(s *story) (publish func(content string)){

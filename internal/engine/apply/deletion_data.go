@@ -45,7 +45,7 @@ func (d Deletion) namedLosses() loss.NamedLosses {
 }
 
 // chooseDataToKeep decides which objects outlive the deletion because the approved plan has not named their data
-// (rules-deletion.md, "Objects with data"). It adds them to d.toKeep, and returns a line about each for a warning.
+// (deleting.md). It adds them to d.toKeep, and returns a line about each for a warning.
 func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObjects) (lines []string, _ error) {
 	if d.Approved != nil {
 		// These objects stay anyway, and need no warning: another component takes them over, or delete_policy keeps

@@ -92,15 +92,14 @@ type Content struct {
 	Unresolved      []string
 	TargetNamespace string
 	TargetName      string
-	// Stopped means that the workloads run no pods (rules-runs.md, "Stopped components").
+	// Stopped means that the workloads run no pods (deleting.md).
 	// That is a change of the objects, which an apply writes. With Suspend, an apply writes no object, and pods
 	// keep running. StopDaemonSets includes DaemonSets.
 	Stopped, StopDaemonSets bool
 	// Defaults are the policies of objects that have none of their own.
 	Defaults Defaults
 	// AdditionalManagedTypes are types that the objects of the component create at runtime, such as
-	// an operator that installs its own CRDs. They are written as "Kind.group", with wildcards
-	// (rules-ownership.md, "Terms").
+	// an operator that installs its own CRDs. They are written as "Kind.group", with wildcards.
 	AdditionalManagedTypes []string
 	// Export are fields of live objects, by the name of their value. Exported are the values that are
 	// known. They replace "${NAME}" in objects of later waves.
@@ -125,31 +124,30 @@ type Handling struct {
 	// PodFailureTimeout bounds how long a pod of a new revision may lack its image or keep crashing.
 	// Zero means ReadyTimeout.
 	PodFailureTimeout time.Duration
-	// Reconcile is [ReconcileOnce] for a component that is left to others after its installation
-	// (rules-runs.md, "Components that are installed once"). It can also be [ReconcileExact], or empty.
+	// Reconcile is [ReconcileOnce] for a component that is left to others after its installation.
+	// It can also be [ReconcileExact], or empty.
 	Reconcile ReconcilePolicy
 	// Wait defaults to WaitReady, OnNotReady to NotReadyIsError.
 	Wait       WaitPolicy
 	OnNotReady NotReadyPolicy
 	// Dependencies are components that must be Ready before this one is applied,
-	// and that are deleted after it (rules-waves.md, "Dependencies").
+	// and that are deleted after it (waves-and-readiness.md).
 	Dependencies []Identity
 	// Prerequisites are components that must be Ready before this one is installed. Later they do not
 	// matter.
 	Prerequisites []Identity
-	// Suspend stops all changes: nothing is applied or pruned (rules-runs.md, "Suspended
-	// components").
+	// Suspend stops all changes: nothing is applied or pruned (deleting.md).
 	Suspend bool
-	// RenderAtApply leaves the objects of a create or an update to the apply (rules-rendering.md, "What other components install").
+	// RenderAtApply leaves the objects of a create or an update to the apply (waves-and-readiness.md).
 	RenderAtApply bool
 	// Sticky lets a component that is not ready yet keep the revision of its source for
-	// ReadyTimeout (rules-sources.md, "References that move").
+	// ReadyTimeout (sources.md).
 	Sticky bool
 	// SkipSafeguards deletes types and namespaces together with the objects of others in them
-	// (rules-deletion.md, "Safeguards").
+	// (deleting.md).
 	SkipSafeguards bool
 	// SkipDeleteHooks deletes the component without running its pre-delete and
-	// post-delete hooks (rules-deletion.md, "Deletion of a component").
+	// post-delete hooks (deleting.md).
 	SkipDeleteHooks bool
 }
 

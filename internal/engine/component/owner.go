@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Owner identifies a component on its objects (rules-ownership.md, "Identity and ownership labels").
+// Owner identifies a component on its objects (moving-to-component.md).
 type Owner struct {
 	// ID is the value of the annotation, Hash that of the label.
 	ID, Hash string

@@ -19,7 +19,7 @@ type Policies struct {
 	ApplyOrder     int
 	DeleteOrder    int
 	// PurgeOrder is the wave after which the apply deletes the object again, such as a Job that is only needed
-	// during the rollout (rules-waves.md, "Purge"). It is nil for an object that stays.
+	// during the rollout (deleting.md). It is nil for an object that stays.
 	PurgeOrder *int
 	// DependsOn are the objects that must be ready before this one is applied, and that are deleted
 	// after it.
@@ -42,7 +42,7 @@ type Defaults struct {
 }
 
 // AdoptionPolicy says what happens to an object that exists already
-// (rules-ownership.md, "Ownership").
+// (moving-to-component.md).
 type AdoptionPolicy string
 
 // ReconcilePolicy says when an existing object of the component is updated.

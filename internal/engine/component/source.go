@@ -5,7 +5,7 @@ import (
 	"io/fs"
 )
 
-// Source is the location of a component's files (rules-sources.md, "Sources").
+// Source is the location of a component's files (sources.md).
 type Source interface {
 	// Load opens the source, and downloads it if necessary.
 	Load(ctx context.Context) (*SourceFiles, error)

@@ -60,7 +60,7 @@ func (w *Want) Switch() (field Switch, ok bool) {
 	return kedaPausedAtZero, true
 }
 
-// Stop returns an object as a stopped component has it (rules-runs.md, "Stopped components"). Hooks,
+// Stop returns an object as a stopped component has it (deleting.md). Hooks,
 // patches, and objects without a switch stay as they are. So do objects that are never changed after their
 // creation, because nothing would start them again. DaemonSets are only stopped on request.
 //

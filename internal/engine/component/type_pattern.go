@@ -7,7 +7,7 @@ import (
 )
 
 // TypePattern names types: "Kind.group", where the kind may be "*" and the
-// group "*" or "*.suffix" (rules-ownership.md, "Terms"). A kind alone is one of the
+// group "*" or "*.suffix". A kind alone is one of the
 // core group.
 type TypePattern struct{ kind, group string }
 

@@ -15,7 +15,7 @@ import (
 
 // holdBackCRD reports whether an object is a CRD that has to keep its new content, and notes why in o. That is so if
 // the former content lacks a stored version, or a field that others have begun to use. As in an update, only a CRD from
-// a chart's folder crds/ is held back (rules-ownership.md, "Changed CRDs").
+// a chart's folder crds/ is held back.
 func (r *Rollback) holdBackCRD(ctx context.Context, o *formerObject, live *unstructured.Unstructured) (bool, error) {
 	if !r.mayHoldBack(o.change.ID) {
 		return false, nil

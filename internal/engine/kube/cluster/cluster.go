@@ -118,8 +118,8 @@ func (c *Cluster) Impersonate(user string) (*Cluster, error) {
 	return actor, err
 }
 
-// ID returns the identity of the cluster, the UID of its namespace kube-system (rules-ownership.md,
-// "Identity and ownership labels"). It is read once.
+// ID returns the identity of the cluster, the UID of its namespace kube-system (moving-to-component.md).
+// It is read once.
 func (c *Cluster) ID(ctx context.Context) (string, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

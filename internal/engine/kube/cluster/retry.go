@@ -42,7 +42,7 @@ func retryBriefly[T any](ctx context.Context, request func() (T, error)) (T, err
 	}
 }
 
-// retryable reports whether repeating a request can help (rules-runs.md, "Time limits and retries"). attempt counts
+// retryable reports whether repeating a request can help. attempt counts
 // the requests that were sent, from 1.
 func retryable(err error, attempt int) bool {
 	switch ReasonOf(err) {

@@ -1,6 +1,6 @@
 package object
 
-// Hook says how an object runs as a Helm hook (rules-helm.md, "Helm hooks"). Renderings share it, so
+// Hook says how an object runs as a Helm hook (helm-charts.md). Renderings share it, so
 // copy it before you change it.
 type Hook struct {
 	// Orders are the positions of the hook among the waves, by the events of the rendered revision.

@@ -23,8 +23,7 @@ const LastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration"
 // RestartedAtAnnotation is what kubectl rollout restart puts into a pod template. Server-side applies leave it alone.
 const RestartedAtAnnotation = "kubectl.kubernetes.io/restartedAt"
 
-// Normalise brings a manifest into the form in which it is compared and applied (rules-ownership.md,
-// "Placement"):
+// Normalise brings a manifest into the form in which it is compared and applied:
 //   - It drops the fields that belong to the server, and [LastAppliedAnnotation], which is a copy of
 //     another manifest.
 //   - It merges the stringData of a Secret into data, and encodes data as the API server prints it.

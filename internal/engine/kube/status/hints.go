@@ -6,7 +6,7 @@ import (
 )
 
 // Hints say what an object needs in order to be ready, beyond what its kind tells (annotation
-// status-hint, rules-waves.md, "Readiness").
+// status-hint, waves-and-readiness.md).
 type Hints struct {
 	// HasObservedGeneration means that the controller sets status.observedGeneration, so that the
 	// object is not ready without it.

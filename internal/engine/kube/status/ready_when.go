@@ -14,7 +14,7 @@ import (
 )
 
 // A condition is an expression in CEL that says when an object is ready (annotation ready-when,
-// rules-waves.md, "Readiness").
+// waves-and-readiness.md).
 //
 // The expression sees the object as "object", and the result of the usual rule as "ready". If it
 // reads the object and not that result, the usual rule must hold, too. So the expression "true" makes

@@ -15,7 +15,7 @@ import (
 
 // BindsLate reports whether an object is a PersistentVolumeClaim whose storage class has the
 // binding mode WaitForFirstConsumer. Waiting for such a PVC before its pods exist would never end
-// (rules-waves.md, "Readiness"). Without permission to read the storage class, the events of the PVC tell.
+// (waves-and-readiness.md). Without permission to read the storage class, the events of the PVC tell.
 func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (bool, error) {
 	// The binding mode is a field of the storage class, so there is none to look up for a PVC that names no class.
 	name, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")

@@ -11,7 +11,7 @@ import (
 )
 
 // Backup holds what an update changes, as it was before. It contains the values of Secrets, and
-// exists only while it may be needed for a rollback (rules-waves.md, "Rollback").
+// exists only while it may be needed for a rollback (waves-and-readiness.md).
 type Backup struct {
 	Schema int `json:"schema"`
 	// Record is the record before the update.

@@ -16,7 +16,7 @@ import (
 )
 
 // Blueprint is what the provider knows about a blueprint, except the files of its versions. A blueprint is a set
-// of files in the cluster, which components can use as their source (rules-sources.md, "Blueprints").
+// of files in the cluster, which components can use as their source (modules.md).
 type Blueprint struct {
 	Schema    int    `json:"schema"`
 	Namespace string `json:"namespace"`

@@ -14,7 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Events writes Kubernetes events about the record of a component, as controllers do (rules-runs.md, "States").
+// Events writes Kubernetes events about the record of a component, as controllers do.
 // It writes them in the background, one after the other. Events are optional: errors, such as a missing
 // permission, are ignored. Only one goroutine may emit events with a reason.
 type Events struct {

@@ -154,7 +154,7 @@ func Expires(obj *unstructured.Unstructured) bool {
 	return hasTTL && obj.GroupVersionKind().GroupKind() == object.JobKind
 }
 
-// ItemPhase is the state of one object of the inventory (rules-runs.md, "States").
+// ItemPhase is the state of one object of the inventory.
 type ItemPhase string
 
 // The states of an object. Completing and Completed are those of an object with a PurgeOrder, during and

@@ -204,7 +204,7 @@ func NewKey() []byte {
 	return key
 }
 
-// Phase is the state of a component (rules-runs.md, "States").
+// Phase is the state of a component.
 type Phase string
 
 // The states of a component.

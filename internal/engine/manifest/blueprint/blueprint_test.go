@@ -10,7 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// rules-sources.md, "Blueprints": versions that are used stay, others up to the limit.
+// modules.md: versions that are used stay, others up to the limit.
 func TestWhichVersionsStay(t *testing.T) {
 	versions := func(names string) []record.BlueprintVersion {
 		var all []record.BlueprintVersion

@@ -1,5 +1,5 @@
-// Package blueprint keeps named and versioned sets of files in the cluster (rules-sources.md,
-// "Blueprints"). Components can use them as their source. They are stored in Secrets of this
+// Package blueprint keeps named and versioned sets of files in the cluster (modules.md).
+// Components can use them as their source. They are stored in Secrets of this
 // provider, or in objects of component-operator.
 //
 // Begin with [Blueprint] and [Library.Open]. Components read blueprints through versions.go.

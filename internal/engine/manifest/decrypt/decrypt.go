@@ -1,5 +1,5 @@
-// Package decrypt decrypts the files of a source that are encrypted with SOPS (rules-secrets.md,
-// "Decryption"). This happens before anything else reads them, so manifests, values of charts, patches,
+// Package decrypt decrypts the files of a source that are encrypted with SOPS (values-and-secrets.md).
+// This happens before anything else reads them, so manifests, values of charts, patches,
 // and files for ConfigMaps and Secrets can be encrypted.
 //
 // The keys of the caller stay in memory. The package only uses keys from the environment if [Keys]

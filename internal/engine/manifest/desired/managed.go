@@ -9,7 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// managedTypes are the types that a component defines (rules-ownership.md, "Terms"): with its CRDs, with
+// managedTypes are the types that a component defines: with its CRDs, with
 // its APIServices, and with additional_managed_types.
 type managedTypes struct {
 	// declared are the types of CRDs, which also say how they are served.

@@ -20,7 +20,7 @@ import (
 
 // Files returns the files of the source that the component needs, with their digest. They are not
 // decrypted yet. applied is the digest in the state, if there is one. If it still describes the source, it
-// stays, with the files that it stands for (rules-sources.md, "Sources").
+// stays, with the files that it stands for (sources.md).
 // All renderings with one set of inputs get the same files, which are read once.
 func Files(ctx context.Context, c component.Component, in *Set, applied string) (*source.Artifact, error) {
 	if known := in.files[applied]; known != nil {

@@ -115,7 +115,7 @@ func TestDigestOfTheWholeSourceStaysValid(t *testing.T) {
 	}
 }
 
-// rules-sources.md, "Sources": a source that is at another revision, or has other files, is an error.
+// sources.md: a source that is at another revision, or has other files, is an error.
 func TestExpectedArtifact(t *testing.T) {
 	files := source.Files{"a.yaml": "a", "README.md": "counts in a blueprint"}
 	digest, err := source.BlueprintDigest(t.Context(), files)

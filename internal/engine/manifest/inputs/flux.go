@@ -20,7 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// FluxSource is a source that Flux's source-controller has fetched (rules-sources.md, "Sources"). It can
+// FluxSource is a source that Flux's source-controller has fetched (sources.md). It can
 // only be read after [Reader.connected].
 type FluxSource struct {
 	Kind, Namespace, Name string

@@ -67,7 +67,7 @@ type Set struct {
 }
 
 // Read reads what the component refers to, and merges the values: those of values_files and values_from
-// in order, then those of the configuration (rules-rendering.md, "Inputs").
+// in order, then those of the configuration (values-and-secrets.md).
 //
 // It also passes the secrets among them to Access.Secrets, which redacts them in all later messages.
 func (r *Reader) Read(ctx context.Context, comp component.Component) (*Set, error) {

@@ -63,8 +63,7 @@ func layerOfEntry(index int, ref component.Reference, text []byte) (layer, error
 	return layer{values: values, secret: secret}, err
 }
 
-// valuesKeys are the keys of the values if a reference does not specify a key (rules-rendering.md,
-// "Inputs").
+// valuesKeys are the keys of the values if a reference does not specify a key (values-and-secrets.md).
 var valuesKeys = []string{"values", "values.yaml", "values.yml"}
 
 // valuesText returns the entry of a Secret or ConfigMap that contains values.

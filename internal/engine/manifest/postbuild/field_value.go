@@ -55,8 +55,7 @@ func (p position) item(index int) position {
 // isItem reports whether the field is an item of a list.
 func (p position) isItem() bool { return len(p.path) > 0 && p.path[len(p.path)-1] == nil }
 
-// value returns what the field contains in the end: a string, a number, a boolean, null, a list or a map
-// (rules-rendering.md, "The type of the result").
+// value returns what the field contains in the end: a string, a number, a boolean, null, a list or a map.
 func (r replacement) value() any {
 	if !isPrintedPlain(r.before) {
 		// Flux prints a string such as "a: ${V}" in quotes, so it stays a string whatever the value is.

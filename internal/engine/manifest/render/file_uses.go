@@ -18,7 +18,7 @@ import (
 )
 
 // FileUses tells the files that a rendering parses from those whose bytes can reach an object. For the first, CRLF
-// and LF give the same digest of the source (rules-sources.md, "Checkouts on other machines"). The digest
+// and LF give the same digest of the source. The digest
 // is known before anything is evaluated, so this only looks at the texts. In doubt, the bytes count.
 type FileUses struct {
 	files fs.FS

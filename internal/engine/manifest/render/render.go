@@ -1,5 +1,5 @@
 // Package render turns the files of a component into Kubernetes objects: Helm
-// charts, kustomizations and plain YAML (rules-rendering.md, "Rendering"). It only reads a file system. The
+// charts, kustomizations and plain YAML (kustomize-and-yaml.md). It only reads a file system. The
 // caller answers the lookups of templates. Package sensitive calls it, and finds what derives from
 // secrets.
 //

@@ -17,8 +17,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
-// unpack reads a gzipped tar archive into memory. Its entries cannot reach outside (rules-sources.md,
-// "Sources"). Absolute paths, ".." and exceeded limits are errors. Devices, and links that leave the
+// unpack reads a gzipped tar archive into memory. Its entries cannot reach outside (sources.md).
+// Absolute paths, ".." and exceeded limits are errors. Devices, and links that leave the
 // tree, are errors for whoever opens them.
 func unpack(ctx context.Context, archive io.Reader) (map[string]memfs.Node, error) {
 	buffered := bufio.NewReader(archive)

@@ -17,7 +17,7 @@ import (
 // compressed, in parts below its limit for one object.
 const MaxBlueprintBytes = 10 << 20
 
-// Blueprint is one version of a blueprint, as the cluster keeps it (rules-sources.md, "Blueprints").
+// Blueprint is one version of a blueprint, as the cluster keeps it (modules.md).
 type Blueprint struct {
 	// Name is "namespace/name", and Version is the name of the version.
 	Name, Version string

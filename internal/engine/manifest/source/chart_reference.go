@@ -36,7 +36,7 @@ func (r ChartReference) Source() Source {
 	return from
 }
 
-// locate chooses the kind of source (rules-sources.md, "Chart references"). The order matters: a URL in the name
+// locate chooses the kind of source (helm-charts.md). The order matters: a URL in the name
 // wins over the repository, and a repository with a URL wins over local paths.
 func (r ChartReference) locate() (Source, error) {
 	// A plain name is one such as "cache", unlike "./cache" or "team/cache".

@@ -13,7 +13,7 @@ import (
 )
 
 // FluxArtifact is the archive in which Flux's source-controller stores the files of a source
-// (rules-sources.md, "Sources").
+// (sources.md).
 //
 // Archives of Flux are first fetched from the address in the Flux object, which only works inside
 // the cluster. If that fails, the provider fetches them through the API server. Outside the

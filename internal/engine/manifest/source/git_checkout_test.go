@@ -36,7 +36,7 @@ func TestModuleURL(t *testing.T) {
 	}
 }
 
-// rules-sources.md, "Sources": what holds for archives holds for repositories.
+// sources.md: what holds for archives holds for repositories.
 func TestHostileRepositories(t *testing.T) {
 	many := map[string]string{}
 	for i := range maxFiles + 1 {

@@ -136,7 +136,7 @@ func TestHTTPFailures(t *testing.T) {
 	}
 }
 
-// rules-sources.md, "Sources": nothing in an archive reaches outside, and none grows without end.
+// sources.md: nothing in an archive reaches outside, and none grows without end.
 func TestHostileArchives(t *testing.T) {
 	many := make([]zipEntry, maxFiles+1)
 	for i := range many {

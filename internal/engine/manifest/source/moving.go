@@ -14,7 +14,7 @@ import (
 
 // Moving is a source with a reference whose content can change: a version, a tag, a branch, or a
 // range of versions. The reference is resolved once, and both the plan and its apply use the result
-// (rules-sources.md, "References that move").
+// (sources.md).
 type Moving interface {
 	Source
 	// Reference returns the reference to follow. It is the zero value if the source specifies its

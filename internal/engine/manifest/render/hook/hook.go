@@ -1,4 +1,4 @@
-// Package hook turns the annotations of Helm hooks into orders and policies (rules-helm.md, "Helm hooks").
+// Package hook turns the annotations of Helm hooks into orders and policies (helm-charts.md).
 // It renders nothing, so it also serves the code that runs hooks from a record.
 //
 // Orders and policies are the provider's own annotations. Objects are applied in ascending apply-order, and those with

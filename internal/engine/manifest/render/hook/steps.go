@@ -45,7 +45,7 @@ func IsOrderOfCRDs(order string) bool {
 	return err == nil && n <= -2*usualSpan-2
 }
 
-// Place says when the objects of a chart are applied (rules-helm.md, "Helm hooks"). It turns Helm's annotations into
+// Place says when the objects of a chart are applied (helm-charts.md). It turns Helm's annotations into
 // the provider's own, such as apply-order. If the chart sets one of those itself, that takes precedence.
 //
 // A wave is a set of objects with the same apply-order, which are applied together. Hooks normally join no wave, but

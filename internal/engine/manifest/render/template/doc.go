@@ -1,5 +1,5 @@
 // Package template evaluates the files of a folder as Go templates before they are read as plain
-// manifests or by kustomize (rules-rendering.md, "Rendering"). It follows the kustomize generator of
+// manifests or by kustomize (kustomize-and-yaml.md). It follows the kustomize generator of
 // component-operator, with some differences. These are the rules:
 //
 //   - All files of the folder, at any depth, are one set of templates. A file can use the templates

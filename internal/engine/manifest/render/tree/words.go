@@ -17,7 +17,7 @@ var (
 )
 
 // QuoteWords quotes the boolean words of YAML 1.1, such as "no", in the same places as the reader of kustomize. So
-// a manifest has the same meaning with and without a kustomization (rules-rendering.md, "Rendering").
+// a manifest has the same meaning with and without a kustomization (kustomize-and-yaml.md).
 func QuoteWords(text []byte) []byte {
 	if !booleanWords.Match(text) {
 		return text

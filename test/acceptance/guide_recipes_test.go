@@ -14,13 +14,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
 
-// recipe returns the block below a heading of the guide "Recipes", for the namespace of the story.
-func (s *story) recipe(heading string) string {
+// recipe returns the first block below a heading of a guide, for the namespace of the story.
+func (s *story) recipe(guide, heading string) string {
 	s.Helper()
-	below := regexp.MustCompile("(?s)\n## " + regexp.QuoteMeta(heading) + "\n.*?```\\w+\n(.*?)```")
-	match := below.FindStringSubmatch(s.fileOfRepository("templates/guides/recipes.md.tmpl"))
+	below := regexp.MustCompile("(?s)\n#+ " + regexp.QuoteMeta(heading) + "\n.*?```\\w+\n(.*?)```")
+	match := below.FindStringSubmatch(s.fileOfRepository("templates/guides/" + guide + ".md.tmpl"))
 	if match == nil {
-		s.Fatalf("there is no recipe %q", heading)
+		s.Fatalf("the guide %s has no recipe %q", guide, heading)
 	}
 	return strings.ReplaceAll(match[1], `"shop"`, `"NAMESPACE"`)
 }
@@ -61,14 +61,14 @@ const (
 func TestAccRecipesForLabelsAndVolumes(t *testing.T) {
 	s := newStory(t, "recipes")
 	s.files(databaseChart)
-	s.file("namespace.tf", s.recipe("Label a chart's namespace"))
+	s.file("namespace.tf", s.recipe("helm-charts", "Label a chart's namespace"))
 	s.chart("depends_on = [component.namespace]")
 	s.apply()
 	if got := s.field("Namespace/NAMESPACE", "metadata", "labels", "istio-injection"); got != "enabled" {
 		t.Errorf("the namespace has the label %v", got)
 	}
 	follow := func(heading string) {
-		s.file("main.tf", strings.Replace(s.recipe(heading), "post_build {", "depends_on = [component.namespace]\npost_build {", 1))
+		s.file("main.tf", strings.Replace(s.recipe("helm-charts", heading), "post_build {", "depends_on = [component.namespace]\npost_build {", 1))
 		s.apply()
 	}
 
@@ -92,7 +92,7 @@ func TestAccRecipesForLabelsAndVolumes(t *testing.T) {
 
 func TestAccRecipeForANamespaceWithAClaim(t *testing.T) {
 	s := newStory(t, "recipes")
-	s.file("main.tf", s.recipe("Label a chart's namespace"))
+	s.file("main.tf", s.recipe("helm-charts", "Label a chart's namespace"))
 	s.apply()
 	s.create(map[string]any{
 		"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": map[string]any{"name": "data-db-0"},
@@ -111,7 +111,7 @@ func TestAccRecipeForANamespaceWithAClaim(t *testing.T) {
 func TestAccRecipeForANamespaceThatExists(t *testing.T) {
 	s := newStory(t, "recipes")
 	s.makeNamespace()
-	s.file("main.tf", s.recipe("Label a chart's namespace"))
+	s.file("main.tf", s.recipe("helm-charts", "Label a chart's namespace"))
 	s.apply()
 	if got := s.field("Namespace/NAMESPACE", "metadata", "labels", "istio-injection"); got != "enabled" {
 		t.Errorf("the namespace has the label %v", got)
@@ -125,7 +125,7 @@ func TestAccRecipesForTheDaysAfter(t *testing.T) {
 	s.files(databaseChart)
 	s.chart()
 	s.apply()
-	notes := regexp.MustCompile(`echo '(.*)'`).FindStringSubmatch(s.recipe("Read a chart's notes"))[1]
+	notes := regexp.MustCompile(`echo '(.*)'`).FindStringSubmatch(s.recipe("helm-charts", "Read a chart's notes"))[1]
 	s.file("notes.tf", `output "notes" { value = `+notes+` }`)
 	s.chart(`values = { tag = "2" }`)
 	s.expectSays(s.apply(), "Connect to port 5432.")
@@ -171,7 +171,7 @@ func TestAccRecipeForTheRenderedYAML(t *testing.T) {
 	s.replace("chart/templates/all.yaml", "  selector:", "  replicas: many\n  selector:")
 	s.chart()
 	s.expectSays(s.refused(), ".spec.replicas")
-	s.file("main.tf", s.recipe("See the rendered YAML"))
+	s.file("main.tf", s.recipe("helm-charts", "See the rendered YAML"))
 	s.expectSays(s.plan(), `"kind": "StatefulSet"`, `"replicas": "many"`)
 }
 
@@ -201,7 +201,7 @@ func TestAccRecipeForAnEphemeralToken(t *testing.T) {
 	t.Cleanup(private.Close)
 
 	address := "oci://" + strings.TrimPrefix(private.URL, "http://")
-	block := regexp.MustCompile(`(?s)registry \{.*?\}`).FindString(s.recipe("Log in to ECR"))
+	block := regexp.MustCompile(`(?s)registry \{.*?\}`).FindString(s.recipe("sources", "Log in to ECR"))
 	block = regexp.MustCompile(`oci://[^"]+"`).ReplaceAllString(block, address+"\"\nplain_http = true")
 	s.option(strings.ReplaceAll(block, "ephemeral.aws_ecr_authorization_token.this.", "var."))
 	s.file("main.tf", webComponent(`source = { oci = { url = "`+address+`/shop", tag = "v1" } }`)+

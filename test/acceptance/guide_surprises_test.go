@@ -2,7 +2,7 @@ package acceptance
 
 import "testing"
 
-// These stories check the statements of the guide "Common surprises" that no story of another topic has.
+// These stories check what users of Terraform do not expect, where no story of another topic does.
 
 func TestAccIgnoreChangesKeepsNoManualEdit(t *testing.T) {
 	s := newStory(t, "ignore-all")

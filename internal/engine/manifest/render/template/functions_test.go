@@ -262,15 +262,17 @@ func TestFunctionList(t *testing.T) {
 	}
 }
 
-// TestFunctionsAreDocumented checks that the tables of the manual have all functions beyond those of sprig and Go, and
+// TestFunctionsAreDocumented checks that the table of the manual has all functions beyond those of sprig and Go, and
 // none that does not exist.
 func TestFunctionsAreDocumented(t *testing.T) {
-	const page = "templates/guides/template-functions.md.tmpl"
+	const page = "templates/guides/kustomize-and-yaml.md.tmpl"
 	manual, err := os.ReadFile("../../../../../" + page)
 	if err != nil {
 		t.Fatal(err)
 	}
-	firstCells := strings.Join(regexp.MustCompile(`(?m)^\|[^|]+`).FindAllString(string(manual), -1), "")
+	_, section, _ := strings.Cut(string(manual), "\n## Template functions\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	firstCells := strings.Join(regexp.MustCompile(`(?m)^\|[^|]+`).FindAllString(section, -1), "")
 	known := []string{"html", "js", "print", "printf", "println", "urlquery"}
 	known = slices.AppendSeq(known, maps.Keys(sprig.TxtFuncMap()))
 	for _, match := range regexp.MustCompile("`(\\w+)[^`]*`").FindAllStringSubmatch(firstCells, -1) {

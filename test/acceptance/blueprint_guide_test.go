@@ -11,7 +11,7 @@ import (
 )
 
 func TestAccBlueprintsGuide(t *testing.T) {
-	w := newWalkthrough(t, "blueprints", "blueprint", "team")
+	w := newWalkthrough(t, "modules", "blueprint", "team")
 	w.file("main.tf", w.code(`resource "component_blueprint"`)+w.code("each.value"))
 	w.quote("blueprints-create", ` *Order:\n( *wave .*\n)+`, w.apply())
 	migrations := w.uids("Job.batch/NAMESPACE-red/migrate", "Job.batch/NAMESPACE-green/migrate", "Job.batch/NAMESPACE-blue/migrate")
@@ -55,7 +55,7 @@ kubectl --namespace NAMESPACE-yellow create rolebinding admin --clusterrole admi
 
 // The component in the cluster eu gets a setting that only the main cluster has.
 func TestAccBlueprintsGuideWithClusters(t *testing.T) {
-	w := newWalkthrough(t, "blueprints", "blueprint", "team")
+	w := newWalkthrough(t, "modules", "blueprint", "team")
 	w.runKubectl(`
 kubectl create namespace NAMESPACE-platform
 kubectl --namespace NAMESPACE-platform create configmap settings --from-literal domain=example.com`)

@@ -26,7 +26,7 @@ func moduleOfTheGuide(t *testing.T) *story {
 	return s
 }
 
-// The example module follows the guides "Write a module" and "Review plans in pull requests", whose output comes from here.
+// The example module follows the guides about modules and pipelines, whose output comes from here.
 func TestAccModuleOfTheGuides(t *testing.T) {
 	s := moduleOfTheGuide(t)
 	s.terraform(0, approved...)

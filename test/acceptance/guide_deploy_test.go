@@ -5,8 +5,6 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
-	"regexp"
-	"strings"
 	"testing"
 
 	"helm.sh/helm/v3/pkg/chart"
@@ -20,17 +18,7 @@ import (
 // followGuide makes the first example of a guide the configuration. It replaces pairs of strings, such as a URL.
 func (s *story) followGuide(guide string, pairs ...string) {
 	s.Helper()
-	page, err := os.ReadFile("../../templates/guides/" + guide + ".md.tmpl")
-	if err != nil {
-		s.Fatal(err)
-	}
-	_, rest, found := strings.Cut(string(page), "```terraform\n")
-	if !found {
-		s.Fatalf("the guide %s has no example", guide)
-	}
-	example, _, _ := strings.Cut(rest, "```")
-	example = regexp.MustCompile(`namespace = "[^"]+"`).ReplaceAllString(example, `namespace = "NAMESPACE"`)
-	s.file("main.tf", strings.NewReplacer(pairs...).Replace(example))
+	s.followFirstExample(s.fileOfRepository("templates/guides/"+guide+".md.tmpl"), pairs...)
 }
 
 // serveStandIn serves a Helm repository with a small chart in place of a public one, and returns its URL.
@@ -103,7 +91,7 @@ func TestAccGuideHelmCharts(t *testing.T) {
 func TestAccGuideSeveralComponents(t *testing.T) {
 	s := newStory(t, "cert-manager")
 	url := serveStandIn(t, "cert-manager", "v1.20.1", "crds: {enabled: false}\n", sections(s.place(standInCertManager)))
-	s.followGuide("several-components", "https://charts.jetstack.io", url, "cert-manager.io", "GROUP")
+	s.followGuide("waves-and-readiness", "https://charts.jetstack.io", url, "cert-manager.io", "GROUP")
 	s.expectSays(warnings(s.plan()), "are known only at apply", "1 to create or adopt", "ClusterIssuer self-signed")
 	s.apply()
 	s.expectExists("ClusterIssuer." + s.group + "/self-signed")

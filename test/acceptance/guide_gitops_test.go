@@ -30,10 +30,10 @@ spec:
     spec: {containers: [{name: web, image: "registry.example.com/web:1", env: [{name: SETTING, value: "%s"}]}]}
 `
 
-// decodeSpecOfGuide decodes the spec of the object that a guide shows beside its component.
-func (s *story) decodeSpecOfGuide(guide string, spec any) {
+// decodeSpecOfGuide decodes the spec of the object that a section shows beside its component.
+func (s *story) decodeSpecOfGuide(section string, spec any) {
 	s.Helper()
-	manifest := s.quoted(s.fileOfRepository("templates/guides/"+guide+".md.tmpl"), "apiVersion: [^`]*")
+	manifest := s.quoted(section, "apiVersion: [^`]*")
 	s.succeeds(yaml.Unmarshal([]byte(manifest), &struct{ Spec any }{spec}))
 }
 
@@ -59,7 +59,8 @@ func TestAccGuideFromFlux(t *testing.T) {
 		Values     map[string]any
 		ValuesFrom []struct{ Kind, Name, ValuesKey, TargetPath string }
 	}
-	s.decodeSpecOfGuide("from-flux", &release)
+	section := s.sectionOfGuide("argo-cd-and-flux", "Migrate from Flux")
+	s.decodeSpecOfGuide(section, &release)
 	s.makeNamespace()
 	for _, from := range release.ValuesFrom {
 		s.create(s.manifests(fmt.Sprintf("{apiVersion: v1, kind: %s, metadata: {name: %s}, stringData: {%s: %s}}",
@@ -73,7 +74,7 @@ func TestAccGuideFromFlux(t *testing.T) {
 	s.install(filepath.Join(s.path, "chart"), "web", release.Values)
 
 	url := serveStandIn(t, chart.Chart, chart.Version, "replicas: 1\n", map[string]string{"web.yaml": template})
-	s.followGuide("from-flux", "https://charts.example.com", url, "helm:shop/", "helm:NAMESPACE/")
+	s.followFirstExample(section, "https://charts.example.com", url, "helm:shop/", "helm:NAMESPACE/")
 	said := s.applyWithoutRollout()
 	s.expectSays(said, "1 to take over", "No workload starts a rolling update")
 	s.expectNoLeak("the takeover", said, password)
@@ -91,7 +92,8 @@ func TestAccGuideFromArgoCD(t *testing.T) {
 			}
 		}
 	}
-	s.decodeSpecOfGuide("from-argo-cd", &application)
+	section := s.sectionOfGuide("argo-cd-and-flux", "Migrate from Argo CD")
+	s.decodeSpecOfGuide(section, &application)
 	source := application.Source
 	repository := gitserver.New(t)
 	repository.Commit(strings.TrimPrefix(source.RepoURL, host+"/"), source.TargetRevision, map[string]string{
@@ -109,6 +111,6 @@ func TestAccGuideFromArgoCD(t *testing.T) {
 	_, err := deployments.Create(s.ctx, deployed, metav1.CreateOptions{FieldManager: "argocd-controller"})
 	s.succeeds(err)
 
-	s.followGuide("from-argo-cd", host, server.URL)
+	s.followFirstExample(section, host, server.URL)
 	s.expectSays(s.applyWithoutRollout(), "1 to adopt")
 }

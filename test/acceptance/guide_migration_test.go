@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// One release follows the guides "Migrate from helm_release" and "Return to Helm", whose output comes from here.
+// One release follows the guide "Migrate from helm_release" there and back. Its output comes from here.
 func TestAccMigrationOfTheGuides(t *testing.T) {
 	m := newMigration(t, helmProvider3)
 	m.namespace = "shop" + m.suffix

@@ -18,7 +18,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
-// footprint is what the guide "permissions" tells users to add to its Roles for a component.
+// footprint is what the section "Adapt the Roles" tells users to add to its Roles for a component.
 type footprint struct {
 	// kinds are those that the component contains or defines.
 	kinds []schema.GroupResource

@@ -88,3 +88,26 @@ func (w walkthrough) quote(excerpt, pattern, said string) {
 	found = regexp.MustCompile("(?m)^"+indentation).ReplaceAllString(found, "")
 	w.goldenPage(plansOfTheGuide+excerpt+".txt", placeInConfiguration.ReplaceAllString(found, ""))
 }
+
+// sectionOfGuide returns the text below a heading of the second level, with its subsections.
+func (s *story) sectionOfGuide(guide, heading string) string {
+	s.Helper()
+	_, rest, found := strings.Cut(s.fileOfRepository("templates/guides/"+guide+".md.tmpl"), "\n## "+heading+"\n")
+	if !found {
+		s.Fatalf("the guide %s has no section %q", guide, heading)
+	}
+	section, _, _ := strings.Cut(rest, "\n## ")
+	return section
+}
+
+// followFirstExample makes the first example in a text the configuration. It replaces pairs of strings, such as a URL.
+func (s *story) followFirstExample(text string, pairs ...string) {
+	s.Helper()
+	_, rest, found := strings.Cut(text, "```terraform\n")
+	if !found {
+		s.Fatalf("the text has no example:\n%s", text)
+	}
+	example, _, _ := strings.Cut(rest, "```")
+	example = regexp.MustCompile(`namespace = "[^"]+"`).ReplaceAllString(example, `namespace = "NAMESPACE"`)
+	s.file("main.tf", strings.NewReplacer(pairs...).Replace(example))
+}

@@ -12,7 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// returnGuide follows the guide "Return to Helm". Its release shop is the story's release web.
+// returnGuide follows the section "Return to Helm". Its release shop is the story's release web.
 type returnGuide struct {
 	*story
 	page string
@@ -25,7 +25,7 @@ func newReturnGuide(t *testing.T) returnGuide {
 	return returnGuide{s, strings.NewReplacer(
 		"shop --repo https://charts.example.com --version 1.4.0 \\\n ", "./chart", "--namespace shop", "--namespace "+s.namespace,
 		"shop/shop", s.namespace+"/web", "shop", "web",
-	).Replace(s.fileOfRepository("templates/guides/return-to-helm.md.tmpl"))}
+	).Replace(s.sectionOfGuide("from-helm-release", "Return to Helm"))}
 }
 
 // text returns the group of a pattern in the guide.

@@ -36,7 +36,7 @@ const (
 
 var (
 	kustomizeController = formerTool{
-		"Kustomization", "kustomize-controller", "from-flux",
+		"Kustomization", "kustomize-controller", "argo-cd-and-flux",
 		"labels: {kustomize.toolkit.fluxcd.io/name: shop, kustomize.toolkit.fluxcd.io/namespace: NAMESPACE}",
 		func(own *unstructured.Unstructured) bool {
 			policy, _, _ := unstructured.NestedString(own.Object, "spec", "deletionPolicy")
@@ -44,10 +44,10 @@ var (
 		},
 	}
 	helmController = formerTool{
-		kind: "HelmRelease", page: "from-flux", takesShopAlong: func(own *unstructured.Unstructured) bool { return !isSet(own, "suspend") },
+		kind: "HelmRelease", page: "argo-cd-and-flux", takesShopAlong: func(own *unstructured.Unstructured) bool { return !isSet(own, "suspend") },
 	}
 	argoController = formerTool{
-		"Application", "argocd-controller", "from-argo-cd", "annotations: {" + argoTracking + ": 'shop:/Kind:NAMESPACE/name'}",
+		"Application", "argocd-controller", "argo-cd-and-flux", "annotations: {" + argoTracking + ": 'shop:/Kind:NAMESPACE/name'}",
 		func(own *unstructured.Unstructured) bool {
 			// The delete hook of the shop destroys it, too.
 			return slices.Contains(own.GetFinalizers(), argoFinalizer) || slices.Contains(own.GetFinalizers(), hookFinalizer)
@@ -192,7 +192,7 @@ func departures() map[string]departure {
 	kustomization := func(h handover) { h.sync(fluxFinalizer, "deletionPolicy: Delete, suspend: false, prune: true") }
 	application := func(h handover) { h.sync(argoFinalizer, "") }
 	withoutFinalizer := func(h handover) string {
-		return strings.ReplaceAll(argoFinalizer, h.advised(h.guide, "Commit the Application without its `(.*?)`"), "")
+		return strings.ReplaceAll(argoFinalizer, h.advised(h.guide, "commit the Application without its `(.*?)`"), "")
 	}
 	removeApplication := func(h handover) {
 		h.compare(0, len(h.mustLive(h.ownID()).GetFinalizers()))
@@ -336,23 +336,23 @@ func TestAHelmReleaseThatIsNotSuspendedTakesItsReleaseAlong(t *testing.T) {
 func TestTheGuidesAnnotationKeepsTheNamespaceOfAParent(t *testing.T) {
 	t.Parallel()
 	// Each function says whether the parent deletes an object that leaves git, or when the parent itself is deleted.
-	for page, deletes := range map[string]func(annotations map[string]string) bool{
-		"from-flux": func(annotations map[string]string) bool {
+	for parent, deletes := range map[string]func(annotations map[string]string) bool{
+		"Kustomization": func(annotations map[string]string) bool {
 			return annotations["kustomize.toolkit.fluxcd.io/prune"] != "disabled"
 		},
-		"from-argo-cd": func(annotations map[string]string) bool {
+		"Application": func(annotations map[string]string) bool {
 			options := strings.Split(annotations["argocd.argoproj.io/sync-options"], ",")
 			return !slices.Contains(options, "Prune=false") || !slices.Contains(options, "Delete=false")
 		},
 	} {
-		t.Run(page, func(t *testing.T) {
+		t.Run(parent, func(t *testing.T) {
 			t.Parallel()
 			const namespace = "Namespace/NAMESPACE"
 			s := newRig(t).story("shop", settings)
-			guide, err := os.ReadFile("../../templates/guides/" + page + ".md.tmpl")
+			guide, err := os.ReadFile("../../templates/guides/argo-cd-and-flux.md.tmpl")
 			s.must(err)
 			s.compare(true, deletes(s.mustLive(namespace).GetAnnotations()))
-			s.editAs("parent", namespace, s.asJSON("metadata:\n  annotations:\n    "+s.advised(string(guide), "1\\. Commit the annotation `(.*?)`")))
+			s.editAs("parent", namespace, s.asJSON("metadata:\n  annotations:\n    "+s.advised(string(guide), "\\| "+parent+" \\| `(.*?)`")))
 			s.mustApply()
 			s.compare(false, deletes(s.mustLive(namespace).GetAnnotations()))
 		})

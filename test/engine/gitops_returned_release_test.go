@@ -12,7 +12,7 @@ func TestTheGuideRemovesOnlyTheRecordsOfAReleaseThatHasComeBack(t *testing.T) {
 	uid := s.mustLive("ConfigMap/app").GetUID()
 	s.must(s.upgrade("--take-ownership"))
 
-	guide, err := os.ReadFile("../../templates/guides/from-flux.md.tmpl")
+	guide, err := os.ReadFile("../../templates/guides/argo-cd-and-flux.md.tmpl")
 	s.must(err)
 	command := s.advised(string(guide), "(kubectl .* owner=helm.*)")
 	s.runAdvised(" " + strings.NewReplacer("shop", s.namespace, "name=web", "name=c").Replace(command))

@@ -182,7 +182,7 @@ func (w *workspace) expectVerdicts(namespace string, deny, warn []string, flags 
 // Terraform checks an unknown condition only after the objects are deployed.
 func TestPostconditionsFailThePlanBesideUnknownObjects(t *testing.T) {
 	const condition = `(?s)condition = .*?\]\)`
-	for _, source := range []string{examples + "/policies/main.tf", "../../templates/guides/pull-requests.md.tmpl"} {
+	for _, source := range []string{examples + "/policies/main.tf", "../../templates/guides/pipelines.md.tmpl"} {
 		t.Run(filepath.Base(source), func(t *testing.T) {
 			t.Parallel()
 			w, _ := inCluster(t)

@@ -28,18 +28,25 @@ func TestEachArgumentOfTheSchemaIsClassifiedOnce(t *testing.T) {
 	}
 }
 
-func TestTheRulesNameTheUncountedArguments(t *testing.T) {
-	rules, err := os.ReadFile("../../templates/guides/rules-updates.md.tmpl")
+func TestTheGuideNamesTheCountedArguments(t *testing.T) {
+	guide, err := os.ReadFile("../../templates/guides/reading-a-plan.md.tmpl")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, list, _ := strings.Cut(string(rules), "These arguments do not count:")
-	list, _, _ = strings.Cut(list, "\n- ")
-	var named []string
+	_, list, _ := strings.Cut(string(guide), "## What counts as an upgrade\n\n")
+	list, _, _ = strings.Cut(list, "\n\n")
+	// The first three replace the component, and values_wo counts through its revision.
+	named := []string{"name", "namespace", "cluster", "values_wo"}
 	for _, match := range regexp.MustCompile("`(\\w+)`").FindAllStringSubmatch(list, -1) {
 		named = append(named, match[1])
 	}
-	if diff := cmp.Diff(component.UncountedArguments, named); diff != "" {
+
+	counted := slices.DeleteFunc(slices.Clone(component.Arguments), func(name string) bool {
+		return slices.Contains(component.UncountedArguments, name)
+	})
+	slices.Sort(counted)
+	slices.Sort(named)
+	if diff := cmp.Diff(counted, named); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -52,7 +52,7 @@ func reportAsPrometheusOperator(r *rig, healthy bool) {
 func TestAnUpdateIsNotReadyOnAFormerStatus(t *testing.T) {
 	t.Parallel()
 	shared := newRigInOwnCluster(t)
-	guide, err := os.ReadFile("../../templates/guides/known-operators.md.tmpl")
+	guide, err := os.ReadFile("../../templates/guides/waves-and-readiness.md.tmpl")
 	shared.must(err)
 	recipe := shared.offeredIn(string(guide), `"(Application\.argoproj\.io\S+)" = "(.+)"`)
 	for _, o := range []laggingOperator{

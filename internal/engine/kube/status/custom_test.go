@@ -211,7 +211,7 @@ func TestStaleEntriesOfGatewaysOnlyGetTheGrace(t *testing.T) {
 }
 
 func TestTheTableIsValidAndDocumented(t *testing.T) {
-	const page = "templates/guides/known-operators.md.tmpl"
+	const page = "templates/guides/waves-and-readiness.md.tmpl"
 	manual, err := os.ReadFile("../../../../" + page)
 	if err != nil {
 		t.Fatal(err)

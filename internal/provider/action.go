@@ -52,12 +52,12 @@ func actionSchema(description string, more map[string]schema.Attribute) schema.S
 		},
 		"show_logs": schema.BoolAttribute{
 			Optional:            true,
-			MarkdownDescription: "Shows logs even if the secrets in them cannot be masked.",
+			MarkdownDescription: "Shows logs even if they [cannot be masked](../guides/restoring.md#logs-and-secrets).",
 		},
 	}
 	maps.Copy(attributes, more)
 	return schema.Schema{
-		MarkdownDescription: description + " See [Check status and recover](../guides/restoring.md).",
+		MarkdownDescription: description + " See [Actions](../guides/restoring.md#actions).",
 		Attributes:          attributes,
 	}
 }

@@ -133,7 +133,7 @@ func (m *overviewModel) setReports(reports []*health.Report) {
 }
 
 // healthLink leads to the meaning of each word for the health.
-const healthLink = "[Check status and recover](../guides/restoring.md)"
+const healthLink = "[Health](../guides/restoring.md#health)"
 
 // healthWords lists the words for the health of a component.
 func healthWords() string {

@@ -43,7 +43,7 @@ func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, re
 		MarkdownDescription: "Reads a value of a component's Secret, such as a generated password. Neither plan nor state contains it. " +
 			"If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the example. " +
 			"Terraform also reads it for a destroy. If the Secret was deleted, apply the component first. " +
-			"For modules, see [Share modules and blueprints](../guides/modules.md).",
+			"For modules, see [Return an address or a password](../guides/modules.md#return-an-address-or-a-password).",
 		Attributes: map[string]schema.Attribute{
 			"cluster":   cluster,
 			"namespace": namespace,

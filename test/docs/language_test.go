@@ -42,7 +42,7 @@ var translated = []struct {
 func TestLanguage(t *testing.T) {
 	pages := read(t, filepath.Join(root, "docs"))
 	maps.DeleteFunc(pages, func(name, _ string) bool { return filepath.Ext(name) != ".md" })
-	for _, name := range []string{"README.md", "CHANGELOG.md", "CONTRIBUTING.md", "DESIGN.md", "test/README.md", exampleIndex} {
+	for _, name := range []string{"README.md", "CHANGELOG.md", "INSTALL.md", "CONTRIBUTING.md", "DESIGN.md", "test/README.md", exampleIndex} {
 		text, err := os.ReadFile(filepath.Join(root, name))
 		if err != nil {
 			t.Fatal(err)

@@ -8,7 +8,7 @@ const noException Exception = ""
 // These are sentences of the guides. A test checks that they are still there.
 const (
 	recordIsNoObject       Exception = "The record is the Secret `component.NAME` in the component's namespace, split into several if it is large."
-	blueprintHasVersion    Exception = "Each content of a [blueprint](blueprints.md) is an immutable version"
+	blueprintHasVersion    Exception = "Each content of a blueprint is an immutable version"
 	takeoverEndsRelease    Exception = "It deletes Helm's release Secrets."
 	purgeDeletes           Exception = "An object with a `terraform-provider-component/purge-order` is deleted when all objects up to this wave are ready."
 	hookIsDeleted          Exception = "`hook-succeeded` deletes the object after the last hook of its event"

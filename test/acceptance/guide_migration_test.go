@@ -67,7 +67,7 @@ resource "helm_release" "web" {
 	m.expectEmptyPlan()
 }
 
-// The instances of a kubectl_manifest become files, as in the guide "Take over objects from other tools".
+// The instances of a kubectl_manifest become files, as in the guide "Import what already runs".
 func TestAccManifestsBecomeFiles(t *testing.T) {
 	const password = "Hidden-42-of-the-shop"
 	const secret = "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: " + password + "}}"

@@ -13,7 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/test/support/backup"
 )
 
-// These stories follow the guide "Restore and recover". A comment that quotes a situation begins a row of its table.
+// These stories follow the guide "Check status and recover". A comment that quotes a situation begins a row of its table.
 
 const restoredChart = `
 -- chart/Chart.yaml --

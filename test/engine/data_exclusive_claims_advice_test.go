@@ -9,7 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
-// The guide "Delete safely" names the workloads that users must scale to zero themselves before a rename.
+// The guide "Rename, stop and delete" names the workloads that users must scale to zero themselves before a rename.
 func TestScalingByHandFreesTheVolumeThatAStopMisses(t *testing.T) {
 	t.Parallel()
 	const claim = "data-db-0"

@@ -13,6 +13,7 @@ fi
 
 archive=$(mktemp)
 trap 'rm -f "$archive" plan.tfplan' EXIT
-# Terraform only links to a provider from a mirror or a cache, so -h follows links.
-tar -czhf "$archive" plan.tfplan .terraform .terraform.lock.hcl
-openssl enc -aes-256-cbc -pbkdf2 -pass env:PLAN_KEY -in "$archive" -out plan.sealed
+tar -cf "$archive" --exclude=.terraform/providers plan.tfplan .terraform .terraform.lock.hcl
+# Terraform only links to a provider from a mirror or a cache, so -h follows these links. Those in modules stay links.
+tar -rhf "$archive" .terraform/providers
+gzip <"$archive" | openssl enc -aes-256-cbc -pbkdf2 -pass env:PLAN_KEY -out plan.sealed

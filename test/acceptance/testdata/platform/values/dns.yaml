@@ -1,0 +1,34 @@
+replicas: 1
+image:
+  repository: registry.example/dns
+  tag: "1.0"
+serviceAccount:
+  annotations:
+    team: platform
+service:
+  ports:
+    - name: main
+      port: 53
+    - name: metrics
+      port: 9090
+podAnnotations:
+  prometheus.io/scrape: "true"
+  prometheus.io/port: "9090"
+tolerations:
+  - key: platform
+    operator: Exists
+    effect: NoSchedule
+resources:
+  requests:
+    cpu: 10m
+    memory: 32Mi
+  limits:
+    memory: 64Mi
+settings:
+  log:
+    level: info
+    format: json
+  cache: 30s
+  zones:
+    - shop.example
+    - internal.example

@@ -45,9 +45,8 @@ type blueprintModel struct {
 func blueprintSchema() schema.Schema {
 	replace := []planmodifier.String{stringplanmodifier.RequiresReplace()}
 	return schema.Schema{
-		MarkdownDescription: "Stores a chart, a kustomization or plain manifests in the cluster, so that many components can use them. " +
-			"Components of other configurations can use them, too. Each change of the files creates a new version. A component uses the " +
-			"version that its plan has shown.",
+		MarkdownDescription: "Stores a chart, a kustomization or plain manifests in the cluster, so that many components can use " +
+			"them. Components of other configurations can use them, too.",
 		Attributes: map[string]schema.Attribute{
 			"name": schema.StringAttribute{
 				Required:            true,

@@ -31,9 +31,8 @@ type secretModel struct {
 
 func decryptionBlock() schema.Block {
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Decrypts files of the source that are encrypted with SOPS: YAML, JSON, dotenv, ini and binary files. The " +
-			"keys come from `secret`, from the provider's `decryption` block, and from the environment if you allow it. `objects` masks " +
-			"everything that was decrypted.",
+		MarkdownDescription: "Decrypts files of the source that are encrypted with SOPS: YAML, JSON, dotenv, ini and binary files. " +
+			"The keys come from `secret`, from the provider's `decryption` block, and from the environment if you allow it.",
 		Attributes: map[string]schema.Attribute{
 			"environment": schema.BoolAttribute{
 				Optional: true,
@@ -136,8 +135,8 @@ func postBuildBlock() schema.Block {
 			"substitute": schema.MapAttribute{
 				Optional:    true,
 				ElementType: types.StringType,
-				MarkdownDescription: "Values of variables. They replace `${NAME}` and `${NAME:-default}` in all objects. A variable " +
-					"without a value and a default is an error. See [Variables](../guides/kustomize-and-yaml.md#substitute-variables).",
+				MarkdownDescription: "Values of variables. They replace `${NAME}` and `${NAME:-default}` in all objects. See " +
+					"[Variables](../guides/kustomize-and-yaml.md#substitute-variables).",
 				Validators: []validator.Map{
 					mapvalidator.KeysAre(validate.Pattern(`^[_A-Za-z][_A-Za-z0-9]*$`, "must be a name of letters, digits and underscores")),
 				},
@@ -145,8 +144,7 @@ func postBuildBlock() schema.Block {
 			"config_hash": schema.BoolAttribute{
 				Optional: true,
 				MarkdownDescription: "If `true`, Deployments, StatefulSets and DaemonSets restart when one of the component's " +
-					"ConfigMaps or Secrets that they use changes. Their pod templates get annotations with hashes of these " +
-					"objects. Default: `false`.",
+					"ConfigMaps or Secrets that they use changes. Default: `false`.",
 			},
 		},
 		Blocks: map[string]schema.Block{
@@ -168,9 +166,8 @@ func patchBlock() schema.Block {
 		"namespace": "Namespace of the objects",
 	} {
 		target[name] = schema.StringAttribute{
-			Optional: true,
-			MarkdownDescription: what + ", as a regular expression that must match " +
-				"the whole string.",
+			Optional:            true,
+			MarkdownDescription: what + ", as a regular expression.",
 		}
 	}
 
@@ -193,8 +190,9 @@ func patchBlock() schema.Block {
 			},
 			Blocks: map[string]schema.Block{
 				"target": schema.SingleNestedBlock{
-					MarkdownDescription: "Objects to patch. Without this block, a strategic merge patch changes the object that it names.",
-					Attributes:          target,
+					MarkdownDescription: "Objects to patch. Each regular expression must match the whole string. Without this block, " +
+						"a strategic merge patch changes the object that it names.",
+					Attributes: target,
 				},
 			},
 		},

@@ -84,10 +84,9 @@ func readyWhenAttribute() schema.Attribute {
 	return schema.MapAttribute{
 		Optional:    true,
 		ElementType: types.StringType,
-		MarkdownDescription: "Conditions in [CEL](https://kubernetes.io/docs/reference/using-api/cel/) that say when objects are ready, " +
-			"such as `object.status.phase == 'Running'`. Use them for objects that you cannot annotate. The keys are patterns, as in " +
-			"`ignore_fields`. If several patterns match, all conditions must be true. With `\"true\"`, the apply does not wait for the " +
-			"object. " + annotationWins,
+		MarkdownDescription: "Conditions in [CEL](https://kubernetes.io/docs/reference/using-api/cel/) that say when objects are " +
+			"ready, such as `object.status.phase == 'Running'`. The keys are patterns, as in `ignore_fields`. If several patterns " +
+			"match, all conditions must be true. With `\"true\"`, the apply does not wait for the object. " + annotationWins,
 		Validators: []validator.Map{validate.Conditions("IDs", component.CheckCondition)},
 	}
 }

@@ -18,13 +18,9 @@ import (
 func reconcilePolicyAttribute() schema.Attribute {
 	return schema.StringAttribute{
 		Optional: true,
-		MarkdownDescription: "With `Once`, the provider installs the component, " +
-			"and stops updating its objects once the component " +
-			"has been ready. It then ignores drift, and only warns about changed inputs. " +
-			"You can still destroy the component. " +
-			"With `Exact`, fields that were added with kubectl count as drift. " +
-			"Accepted values, in any letter case: `Once`, `Exact`. " +
-			"Default: every apply reconciles the objects.",
+		MarkdownDescription: "With `Once`, the provider installs the component, and stops updating its objects once the component " +
+			"has been ready. With `Exact`, fields that were added with kubectl count as drift. Accepted values, in any letter case: " +
+			"`Once`, `Exact`. Default: every apply reconciles the objects.",
 		Validators: []validator.String{validate.Policy(nil, policyValues("reconcile_policy")...)},
 	}
 }

@@ -51,19 +51,18 @@ func setAttributes() map[string]schema.Attribute {
 	}
 
 	return map[string]schema.Attribute{
-		component.SetInput: entries("Single values, as in `helm_release`. They override `values`.", map[string]schema.Attribute{
+		component.SetInput: entries("Single values, as in `helm_release`.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Optional: true, MarkdownDescription: syntax + " Default: an empty string."},
 			"type":  kind,
 		}, warnOfDroppedBackslashes()),
-		component.SetListInput: entries("Lists of values, as in `helm_release`. They override `set`.", map[string]schema.Attribute{
+		component.SetListInput: entries("Lists of values, as in `helm_release`.", map[string]schema.Attribute{
 			"value": schema.ListAttribute{
 				Required:            true,
 				ElementType:         types.StringType,
 				MarkdownDescription: "Items of the list. Each is read like a value of `set`.",
 			},
 		}, warnOfDroppedBackslashes()),
-		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. "+
-			"`objects` masks what derives from them. Terraform keeps them in its "+
+		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. Terraform keeps them in its "+
 			"state.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax},
 			"type":  kind,

@@ -40,10 +40,9 @@ func (r *secretResource) Metadata(_ context.Context, _ ephemeral.MetadataRequest
 func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, resp *ephemeral.SchemaResponse) {
 	cluster, namespace, name := componentReference()
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Reads a value of a component's Secret, such as a generated password. Neither plan nor state contains it. " +
-			"If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the example. " +
-			"Terraform also reads it for a destroy. If the Secret was deleted, apply the component first. " +
-			"For modules, see [Return an address or a password](../guides/modules.md#return-an-address-or-a-password).",
+		MarkdownDescription: "Reads a value of a component's Secret, such as a generated password. Neither plan nor state contains " +
+			"it. If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the " +
+			"example. Terraform also reads it for a destroy. If the Secret was deleted, apply the component first.",
 		Attributes: map[string]schema.Attribute{
 			"cluster":   cluster,
 			"namespace": namespace,

@@ -78,8 +78,8 @@ func registriesSchema() schema.ListNestedBlock {
 			"client_key":         text("PEM-encoded key of the client certificate.", true, alsoRequires("client_certificate")),
 			"ssh_private_key":    text("Private key for git over SSH, in the format of `ssh-keygen`.", true, alsoRequires("ssh_known_hosts")),
 			"ssh_passphrase":     text("Passphrase of the private key, if it has one.", true, alsoRequires("ssh_private_key")),
-			"ssh_known_hosts": text("Keys of the SSH server, in the format of `known_hosts`. `ssh-keyscan` prints them. The provider "+
-				"refuses a server with another key.", false,
+			"ssh_known_hosts": text("Keys of the SSH server, in the format of `known_hosts`. The provider refuses a server with "+
+				"another key.", false,
 				alsoRequires("ssh_private_key")),
 			"insecure": schema.BoolAttribute{
 				Optional:            true,

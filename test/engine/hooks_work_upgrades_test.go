@@ -138,6 +138,44 @@ func TestAnUpgradeEndsAHotfixFromTheTimeOfAHook(t *testing.T) {
 	s.wantOmits(canonical(s.mustLive(s.target.id).Object["spec"]), "hotfix")
 }
 
+func TestAnUpgradeKeepsTheEditOfAHookIfItsResetWouldLoseData(t *testing.T) {
+	// The manifest has no replicas, so a write brings back the default of one.
+	s := newErrandStory(t, errandTarget{
+		id:       "StatefulSet.apps/NAMESPACE/db",
+		resource: "statefulsets.apps",
+		body: "apiVersion: apps/v1, kind: StatefulSet, spec: {" + deletesScaled + " volumeClaimTemplates: [" + volumeClaim + "], " +
+			strings.TrimPrefix(errandPods, "replicas: 1,") + "}",
+		gate:   gateAnnotation,
+		closed: "closed",
+	})
+	s.addHook(s.target.hook("post-install", "get, patch"), s.target.closeGate)
+	s.deploy(1)
+	s.edit(dbSet, `{"spec": {"replicas": 2}}`)
+	s.awaitClaims("data-db-0 data-db-1")
+
+	s.use(2)
+	s.wantOmits(s.planWarnings(), "resets the edits of hooks", "deleted with its data")
+	s.spare(reported, dbSet)
+	s.mustApply()
+	s.wantClosed(true)
+	s.wantFields(map[string]any{"ConfigMap/main data.version": "v2", dbSet + " spec.replicas": int64(2)})
+	s.compare("data-db-0 data-db-1", s.lastingClaims())
+
+	t.Log("Once no data is at stake, the next upgrade resets the edit.")
+	s.involve(dbSet)
+	s.edit(dbSet, `{"spec": {"replicas": 1}}`)
+	s.awaitClaims("data-db-0")
+	s.use(3)
+	s.wantSays(s.planWarnings(), "resets the edits of hooks")
+	s.mustApply()
+	s.wantClosed(false)
+}
+
+func (s *errandStory) awaitClaims(names string) {
+	s.Helper()
+	s.eventually("the lasting claims are "+names, func() bool { return s.lastingClaims() == names })
+}
+
 func TestTheEditsOfHooksSurviveARecordThatDoesNotNoteThem(t *testing.T) {
 	s := withEnforcingHook(t, errandSecret)
 	s.deploy(1)

@@ -131,6 +131,8 @@ func (p *platformStory) takeOver() {
 	if strings.Contains(plan, p.place("Service/NAMESPACE/store: to take over")) {
 		p.Error("the plan lists an object that does not change")
 	}
+	p.expectSays(plan, "set by kubectl-patch, probably in a hook")
+	p.expectOmits(plan, "was modified outside Terraform")
 
 	report, _ := p.runPipeline(0)
 	p.expectSays(report, "Changes 3 components")

@@ -22,7 +22,7 @@ func regenerateAttribute() schema.Attribute {
 		ElementType: types.StringType,
 		MarkdownDescription: "Replaces values that templates have generated, such as passwords and certificates. The keys are " +
 			"patterns for the keys of `objects`, such as `Secret/*/web-tls`. `*` alone means all generated values. The value is " +
-			"any string, such as a date. When you change it, the next apply generates new values for the matching objects.",
+			"any string, such as a date. When you add or change it, the next apply generates new values for the matching objects.",
 		Validators: []validator.Map{idPatternsValidator()},
 	}
 }

@@ -20,7 +20,7 @@ const (
 	unreachableIsForgotten Exception = "If it no longer exists, set `on_unreachable"
 	adoptedJobStays        Exception = "follows `adoption_policy`, and does not rerun an adopted Job"
 	deleteHooksUnlisted    Exception = "The plan of a deletion does not list them"
-	noneIsNotSet           Exception = "`(none)` means that the provider has not set the field."
+	noneIsNotSet           Exception = "`(none)` means that the provider has not set the field"
 	unrecordedIsCreated    Exception = "If neither record nor state has an object's manifest, the plan lists it as new, without its changed fields."
 	replacementIsNew       Exception = "In a replacement, the overview describes the new component as if none of the old one's objects existed."
 	helmHasUnknownField    Exception = "In a takeover, the old side includes fields of Helm's manifest that the API server has dropped as unknown."
@@ -29,22 +29,22 @@ const (
 	hooksContinue          Exception = "The next apply waits for a running hook, or continues with the failed one."
 	createFirstSkipsHooks  Exception = "With `create_before_destroy` and the same name, the apply may skip the hooks that it lists."
 	unchangedNotWritten    Exception = "If a dry run shows that a server-side apply would change nothing, the object is not written"
-	editDuringApply        Exception = "An edit during an apply is drift, and the apply warns. What admission or a controller sets during the apply is accepted"
+	editDuringApply        Exception = "An edit during an apply is drift, and the apply warns. What admission or a controller sets during the apply is not drift"
 	defaultsStay           Exception = "Defaults that are still valid stay as stored, as with kubectl."
 	startRestores          Exception = "Starting restores it if the manifest omits the field, or `ignore_fields` names it."
 	autoscalerDecides      Exception = "`replicas` counts as in `ignore_fields`, even after the field leaves the manifest."
-	leftToOthers           Exception = "The plan warns if a removed field stays, unless it is ignored, a default, or another manager's `replicas`."
+	leftToOthers           Exception = "stays if another tool has set it, too. The plan then warns, except for ignored fields, defaults and `replicas`."
 )
 
 // These allow a fact that only a warning tells. Add one only for what no refresh can know.
 const (
-	notYetRefreshed    Exception = "No refresh has read the objects that a create finds, or that an update adopts or begins to patch."
-	destroyHasNoValues Exception = "A destroy has no planned values."
-	editAfterRefresh   Exception = "An edit after the last refresh is not in the state."
-	onlyDryRunKnows    Exception = "Only a dry run shows what admission changes, and which of Helm's fields return as defaults."
+	notYetRefreshed    Exception = "the live values of newly adopted or patched objects"
+	destroyHasNoValues Exception = "`details` and the overview lack the effects of a destroy"
+	editAfterRefresh   Exception = "edits after the last refresh"
+	onlyDryRunKnows    Exception = "They also lack what admission changes, and which of Helm's fields return as defaults."
 )
 
 // unknownHidesEffects allows the printed plan to name fewer objects than its entries do.
 const (
-	unknownHidesEffects Exception = "An unknown `details` hides which objects are created or deleted, as in an update with unknown variables."
+	unknownHidesEffects Exception = "If `details` is known only after apply, the plan does not say which objects are created or deleted"
 )

@@ -68,7 +68,8 @@ func serviceAccountAttribute() schema.StringAttribute {
 		Optional:   true,
 		Validators: []validator.String{validate.DNSSubdomain(253)},
 		MarkdownDescription: "ServiceAccount that the action impersonates to change objects. Default: the one that the last apply " +
-			"used. Set it if other users can edit the Secrets of the namespace.",
+			"used. That name is stored in a Secret, so set this argument if other users can edit the Secrets of the " +
+			"namespace. They could otherwise choose the ServiceAccount.",
 	}
 }
 

@@ -26,8 +26,13 @@ type Comparison struct {
 const driftRules = "2"
 
 // LastSeen returns what a later refresh needs to recognise the live object, whose [Projection] has the given hash.
-// It is empty without a key or a hash.
+// It is empty without a key or a hash, and for raised replicas, of which only the field managers tell if they are drift.
 func (c Comparison) LastSeen(hash string) record.LastSeen {
+	planned, isFixed := object.ReplicasOf(c.Planned)
+	if running, _ := object.ReplicasOf(c.Live.Object); isFixed && running > planned {
+		return record.LastSeen{}
+	}
+
 	text, err := object.EncodeCanonical(comparablePart(c.Planned, c.Live.Object, nil))
 	if err != nil || hash == "" {
 		return record.LastSeen{}

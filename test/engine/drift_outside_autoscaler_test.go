@@ -8,6 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/drift"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // webAt is the Deployment web with a number of replicas, and a tag of its image.
@@ -188,4 +190,104 @@ func TestAnAutoscalerThatAFailedApplyHasLeftIsNotOutside(t *testing.T) {
 	s.wantSays(s.planWarnings(), "deleted with its data", "data-db-2")
 	s.mustApply()
 	s.awaitReplicas(2)
+}
+
+func TestAnOutsideAutoscalerLeavesTheEditOfAHookAccepted(t *testing.T) {
+	target := errandWorkloads[0]
+	target.gate = "/spec/template/spec/containers/0/image"
+	s := withEnforcingHook(t, target)
+	// Each upgrade begins with other replicas, which are those of the hash that it takes.
+	for version, counts := range [][]string{{"4", "1", "3"}, {"5", "1", "2"}} {
+		s.deploy(version + 1)
+		for _, replicas := range counts {
+			s.scale(target.id, replicas)
+			s.wantNothingToDo()
+		}
+		s.wantClosed(true)
+	}
+
+	t.Log("The same replicas are drift once a person has set them.")
+	for _, replicas := range []int{3, 2} {
+		s.must(hookAccount{s.rig, s.others.Dynamic()}.scale(target.id, replicas))
+	}
+	s.wantSays(plannedTexts(s.mustPlan()), "replicas 2 -> 1")
+	s.wantHookRuns(true)
+
+	t.Log("Raised replicas hide no other edit.")
+	s.scale(target.id, "4")
+	s.edit(target.id, `{"spec": {"template": {"spec": {"containers": [{"name": "c", "image": "hotfix"}]}}}}`)
+	s.wantSays(s.plannedDetails(), "hotfix")
+	s.wantHookRuns(true)
+	s.wantClosed(true)
+}
+
+// A record before format 16 has such a hash if the autoscaler has scaled during the apply.
+func TestAHashWithTheReplicasOfAnOutsideAutoscalerStillMatches(t *testing.T) {
+	s := newScaledFromOutside(t, component.UpdateSSAOverride)
+	key := s.place("Deployment.apps/NAMESPACE/web")
+	rec := record.Record{Key: []byte("key")}
+	item := record.Item{Key: key, Phase: record.ItemReady, Digest: "a", Planned: s.prior.Objects[key]}
+	planned, err := item.Sent()
+	s.must(err)
+	c := drift.Comparison{Key: rec.Key, Item: &item, Planned: planned, Live: s.mustLive(scaledWeb)}
+	projected, err := c.Project(s.Context(), s.engine.Access())
+	s.must(err)
+	item.Live, err = projected.Hash(rec.Key)
+	s.must(err)
+
+	// The second refresh has the hash of the first, which holds for all counts.
+	detector := drift.Detector{Access: s.engine.Access(), Record: &rec}
+	var verdict drift.Verdict
+	for _, replicas := range []string{"4", "5"} {
+		s.scale(scaledWeb, replicas)
+		c.Live = s.mustLive(scaledWeb)
+		verdict, err = detector.Detect(s.Context(), c, verdict.Hash)
+		s.must(err)
+		if verdict.Drifted || verdict.Basis != (drift.Basis{}) {
+			t.Errorf("no hash accepts %s replicas: %s", replicas, verdict.Basis)
+		}
+	}
+}
+
+func TestAnOutsideAutoscalerLosesNoClaimsToAReplace(t *testing.T) {
+	t.Parallel()
+	database := dbWith("replicas: 2, " + deletesScaled)
+	s := newRig(t).story("c", database)
+	s.component.Defaults.Update = component.UpdateReplace
+	s.mustApply()
+	s.scale(dbSet, "3")
+	s.awaitReplicas(3)
+
+	s.write(strings.Replace(database, "app:1", "app:2", 1))
+	s.wantNoWarning()
+	s.wantOmits(plannedTexts(s.mustPlan()), "data-db")
+	s.mustApply()
+	s.compare("data-db-0 data-db-1 data-db-2", s.lastingClaims())
+}
+
+func TestAnOutsideAutoscalerLosesItsReplicasToARecreationAsPlanned(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		policy   component.UpdatePolicy
+		manifest string
+		replicas int64
+	}{
+		"always":         {component.UpdateRecreate, webAt("1", "2"), 1},
+		"a new selector": {component.UpdateRecreateIfImmutable, strings.ReplaceAll(webAt("1", "1"), "app: web", "app: shop"), 1},
+		"a mere update":  {component.UpdateRecreateIfImmutable, webAt("1", "2"), 4},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScaledFromOutside(t, c.policy)
+			s.write(c.manifest)
+			said := plannedTexts(s.mustPlan())
+			if c.replicas == 1 {
+				s.wantSays(said, "replicas 4 -> 1")
+				s.wantOmits(said, "restarts 4 pods")
+			} else {
+				s.wantOmits(said, "replicas")
+			}
+			s.mustApply()
+			s.wantReplicas(c.replicas)
+		})
+	}
 }

@@ -35,8 +35,11 @@ func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
 	}
 	maps.Copy(after, live.Former)
 	for field, value := range loss.RulesOf(want.Object.Object) {
-		staysScaledUp := field == loss.Replicas && value == live.ScaledFrom
-		if !Ignores(want, field) && !staysScaledUp {
+		if field == loss.Replicas && value == live.ScaledFrom {
+			// Each update policy keeps the replicas that an outside autoscaler has raised.
+			value = live.Rules[field]
+		}
+		if !Ignores(want, field) {
 			after[field] = value
 		}
 	}

@@ -29,7 +29,7 @@ import (
 func TestTheWorkOfHooksStaysAsInHelm(t *testing.T) {
 	t.Parallel()
 	helm := testneed.Program(t, "helm3")
-	for _, seed := range testneed.Seeds(200, 31, 36, 43, 126, 158, 167, 177, 182, 214, 324) {
+	for _, seed := range testneed.Seeds(200, 31, 36, 43, 126, 158, 167, 177, 182, 204, 214, 324) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			chart := drawErrandChart(rand.New(rand.NewPCG(seed, 0)))
@@ -183,8 +183,11 @@ func (o errandOracle) deploy(version int, mishap errandMishap) {
 		// An earlier difference has left the Job on one side, where it does not run again.
 		withoutTarget()
 	}
-	if mishap == killedDuringErrand {
-		// Difference "killed apply": what the hook has done is drift, which the next apply repairs.
+	if mishap == killedDuringErrand && chart.isMeantToEdit() && want.Target.IsClosed {
+		// The next apply repairs the edit in another upgrade, whose hook makes it again.
+		got.Jobs = slices.Compact(got.Jobs)
+	} else if mishap == killedDuringErrand {
+		// Difference "killed apply": other work of the hook is drift, which the next apply repairs.
 		want.Target = targetState{Exists: true, Edition: fmt.Sprint("v", chart.edition(version))}
 		if chart.work == errandDeletes && chart.isPost() {
 			withoutTarget()

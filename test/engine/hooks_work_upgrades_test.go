@@ -201,6 +201,30 @@ func TestTheEditsOfHooksSurviveARecordThatDoesNotNoteThem(t *testing.T) {
 	s.wantClosed(false)
 }
 
+func TestTheEditOfAHooksProgramSurvivesARecordThatDoesNotNoteIt(t *testing.T) {
+	s := newErrandStory(t, errandSecret)
+	s.addHook(s.target.hook(afterEachDeployment, "get, update"), func(hookAccount) error {
+		s.editAs("kube-webhook-certgen", s.target.id, `{"data": {"gate": "`+s.target.closed+`"}}`)
+		return nil
+	})
+	s.deploy(1)
+	s.forgetHookEdits()
+	s.wantNothingToDo()
+
+	t.Log("The repair of another object ends the old format.")
+	s.edit("ConfigMap/main", `{"data": {"version": "edited"}}`)
+	s.wantHookRuns(false)
+	s.edit(s.target.id, levelHotfix)
+	s.wantHookRuns(true)
+	s.wantClosed(true)
+
+	t.Log("A deleted object has no managers that could tell of an edit.")
+	s.forgetHookEdits()
+	s.remove(s.target.id)
+	s.wantHookRuns(true)
+	s.wantClosed(true)
+}
+
 // forgetHookEdits makes the record one that was last applied in format 15.
 func (s *errandStory) forgetHookEdits() {
 	s.Helper()

@@ -23,7 +23,7 @@ func (l *Ledger) DeletedByHook(id object.ID) {
 // AcceptEdit lets the version of an object after a hook stand for the answer to its write, until the next upgrade.
 // It returns the accepted edit, or nil. refreshedHash is the one that the last refresh has accepted.
 func (l *Ledger) AcceptEdit(
-	ctx context.Context, hookKey string, change *decide.Change, before, after *unstructured.Unstructured, refreshedHash string,
+	ctx context.Context, hook, change *decide.Change, before, after *unstructured.Unstructured, refreshedHash string,
 ) (*drift.Edit, error) {
 	item := l.item(change.ID)
 	if item == nil || l.live[change.ID] == nil || change.Policies.Reconcile.WritesOnce() {
@@ -39,8 +39,16 @@ func (l *Ledger) AcceptEdit(
 
 	// The hash covers the whole object, so it would also hide a hotfix from before the hook.
 	wasAsApplied, err := l.isAsApplied(ctx, c, refreshedHash)
-	if err != nil || !wasAsApplied {
+	if err != nil {
 		return nil, err
+	}
+	if !wasAsApplied {
+		if hook.Action() == decide.Keep && item.HookEdit == nil {
+			// An earlier apply has started the hook, so the edit may be its work. That stays drift, but its repair
+			// must run the hook again.
+			item.HookEdit = drift.UnrecordedHookEdit(l.access, item, after, true)
+		}
+		return nil, nil
 	}
 
 	c.Live = after
@@ -60,7 +68,7 @@ func (l *Ledger) AcceptEdit(
 	if item.HookEdit != nil {
 		edited = jsonvalue.Union(edited, item.HookEdit.Fields)
 	}
-	item.HookEdit = &record.HookEdit{Hook: hookKey, Fields: edited}
+	item.HookEdit = &record.HookEdit{Hook: hook.Key, Fields: edited}
 	l.live[item.ID] = after
 	l.unwritten[item.ID] = false
 	return edit, nil

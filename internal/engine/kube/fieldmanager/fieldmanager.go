@@ -2,7 +2,8 @@
 //
 // No table of names is complete, so the answer [Other] is a guess. A guess may keep a plan quiet about an
 // addition. It never deletes what the plan has not named, and never hides a change to a value that the user wrote.
-// The exception is replicas that such a manager has raised through the subresource scale.
+// There are two exceptions. One is replicas that such a manager has raised through the subresource scale. The other
+// is its edit of an object while a post- hook runs that is meant to edit it.
 package fieldmanager
 
 import (

@@ -2,11 +2,13 @@ package drift
 
 import (
 	"context"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -31,22 +33,30 @@ func (c Comparison) EditOfHook(ctx context.Context, s *session.Access, before *u
 
 // UnrecordedHookEdit returns the applied fields that a client such as kubectl has taken from the provider; nil if
 // there are none. They may be the work of a hook, which a record before format 16 does not tell.
-func UnrecordedHookEdit(s *session.Access, item *record.Item, live *unstructured.Unstructured) *record.HookEdit {
+// hasProgram says that a hook runs pods. Then unknown managers count, too.
+func UnrecordedHookEdit(
+	s *session.Access, item *record.Item, live *unstructured.Unstructured, hasProgram bool,
+) *record.HookEdit {
 	if live == nil || item.Hook || item.OwnedByOthers || item.Digest == record.CreateOnceDigest {
 		return nil
 	}
-	authors, err := authorsOf(s, live)
-	if err != nil || len(authors.byPerson) == 0 {
+	taken, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		mayBeOfHook := isPerson(s, entry) || hasProgram && s.Managers().IsController(entry)
+		return !mayBeOfHook
+	})...)
+	if err != nil || taken.Empty() {
 		return nil
 	}
 
-	// After an error, these are empty. The comparison of the object reports it.
-	own, _ := OwnFields(s, live)
+	own, err := OwnFields(s, live)
+	if err != nil {
+		return nil // The comparison of the object reports it.
+	}
 	sent, _ := item.Sent()
 	applied := jsonvalue.Without(sent, item.Ignored)
-	edited := fields.Filter(authors.candidates(), func(path fieldpath.Path) bool {
+	edited := fields.Filter(taken.Union(own).Leaves(), func(path fieldpath.Path) bool {
 		_, isApplied := fields.At(applied, path)
-		return isApplied && own != nil && !own.Has(path)
+		return isApplied && !own.Has(path)
 	})
 	if edited.Empty() {
 		return nil

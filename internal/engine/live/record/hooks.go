@@ -17,7 +17,7 @@ type HookRun struct {
 
 // A HookEdit is a change of an object while a post- hook ran that is meant to edit it. It is no drift.
 type HookEdit struct {
-	// Hook is the key of the last such hook. It is empty if the edit is from before format 16.
+	// Hook is the key of the last such hook. It is empty if no apply has seen the edit happen, as before format 16.
 	Hook string `json:"hook,omitempty"`
 	// Fields are JSON pointers to the edited fields, or to the maps and lists around them.
 	Fields []string `json:"fields,omitempty"`

@@ -61,11 +61,22 @@ func isOfPods(edit *record.HookEdit) bool {
 	})
 }
 
-// RepairsOfHookEdits returns the objects that the recorded revision writes, although a hook has edited them. Helm does
-// not note such edits, so in a takeover, all drift counts. A stopped component has none, because it must run no hook.
+// RepairsOfHookEdits returns the objects that the recorded revision writes, although a hook may have edited them.
+// Where nothing notes such edits, all drift counts: under Helm, before format 16, and in the reach of a hook that has
+// outlived its apply. A stopped component has none, because it must run no hook.
 func (p Preview) RepairsOfHookEdits() []*component.Want {
+	if !p.Desired.Rendered.Chart || p.Component.Stopped {
+		return nil
+	}
+
 	edits := p.Baseline.HookEdits()
-	if !p.Desired.Rendered.Chart || p.Component.Stopped || len(edits) == 0 && !p.Baseline.IsTakingOver() {
+	rec := cmp.Or(p.Baseline.Initial, p.Baseline.Record)
+	lacksNotes := p.Baseline.IsTakingOver() || rec != nil && rec.LacksHookEdits()
+	var unwatched decide.HookRights
+	for _, hook := range p.startedPostHooks() {
+		unwatched = append(unwatched, decide.RightsOf(hook, p.Desired.Rendered.Wants)...)
+	}
+	if len(edits) == 0 && !lacksNotes && len(unwatched) == 0 {
 		return nil
 	}
 
@@ -74,8 +85,8 @@ func (p Preview) RepairsOfHookEdits() []*component.Want {
 	unchanged := p.UnchangedInCluster()
 	return slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Wants), func(want *component.Want) bool {
 		verb := overview.ParseEntry(prior.Changes[want.Key]).Verb
-		driftedUnderHelm := p.Baseline.IsTakingOver() && (verb == overview.Drifted || verb == overview.Missing)
-		mayBeEdited := hasHookEdit(want, edits) || driftedUnderHelm && want.Hook == nil
+		hasDrifted := want.Hook == nil && (verb == overview.Drifted || verb == overview.Missing)
+		mayBeEdited := hasHookEdit(want, edits) || hasDrifted && (lacksNotes || unwatched.AreMeantToEdit(want))
 
 		differs := prior.Objects[want.Key] != p.Planned.Objects[want.Key] && !unchanged[want.Key]
 		added := decide.RemovedEdits(want, private[want.Key].Added, p.Baseline.HashKey())
@@ -84,8 +95,31 @@ func (p Preview) RepairsOfHookEdits() []*component.Want {
 	})
 }
 
+// startedPostHooks returns the post- hooks that an unfinished apply has started, by key. The same revision only waits
+// for them, although they may have done their work.
+func (p Preview) startedPostHooks() map[string]*component.Want {
+	prior := p.Baseline.Prior
+	if prior == nil || len(prior.Private.PendingHooks) == 0 {
+		return nil
+	}
+
+	private := prior.Private.Items()
+	started := map[string]*component.Want{}
+	hasEarlierStep := map[string]bool{}
+	for _, step := range p.Desired.Rendered.HookSteps() {
+		if !slices.Contains(prior.Private.PendingHooks, step.InventoryKey()) {
+			continue
+		}
+		if private[step.Key].Started && !hasEarlierStep[step.Key] && strings.HasPrefix(step.Event, "post-") {
+			started[step.Key] = step.Want
+		}
+		hasEarlierStep[step.Key] = true
+	}
+	return started
+}
+
 // EditsAgain reports whether an upgrade has a post- hook that is meant to edit one of some objects. A hook that an
-// unfinished apply has left to do does not count, because it needs no further upgrade.
+// unfinished apply has yet to start does not count, because it needs no further upgrade.
 func (p Preview) EditsAgain(repaired []*component.Want) bool {
 	var run record.HookRun
 	if rec := cmp.Or(p.Baseline.Initial, p.Baseline.Record); rec != nil {
@@ -93,8 +127,10 @@ func (p Preview) EditsAgain(repaired []*component.Want) bool {
 	}
 
 	rendered := p.Desired.Rendered
+	started := p.startedPostHooks()
 	for _, step := range rendered.HookSteps() {
-		runsAgain := strings.HasPrefix(step.Event, "post-") && !step.IsInactiveHook() && !run.AwaitsHook(step.Key)
+		runsAnyway := run.AwaitsHook(step.Key) && started[step.Key] == nil
+		runsAgain := strings.HasPrefix(step.Event, "post-") && !step.IsInactiveHook() && !runsAnyway
 		if runsAgain && slices.ContainsFunc(repaired, decide.RightsOf(step.Want, rendered.Wants).AreMeantToEdit) {
 			return true
 		}

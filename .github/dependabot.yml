@@ -16,11 +16,12 @@ updates:
       # A new version of Kubernetes takes work by hand, and would hold up all other updates of the group.
       - dependency-name: k8s.io/*
         update-types: ["version-update:semver-minor"]
-      # These versions need Go 1.27. Remove both entries when the line "go" of go.mod gets it.
+      # These versions do not compile with the libraries of Kubernetes 1.37. Remove the entry with that version.
       - dependency-name: sigs.k8s.io/kustomize/*
         versions: [">= 0.21.3"]
-      - dependency-name: github.com/fluxcd/pkg/envsubst
-        versions: [">= 1.10.0"]
+      # Patterns in .Files.Glob must match the same files as in Helm, so this follows Helm's go.mod.
+      - dependency-name: github.com/gobwas/glob
+        versions: [">= 1.0.0"]
     groups:
       provider-and-cluster:
         patterns: ["*"]

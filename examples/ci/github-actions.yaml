@@ -31,7 +31,7 @@ jobs:
       - uses: actions/checkout@v4
         with: { persist-credentials: false }
       - uses: actions/setup-go@v5
-        with: { go-version: "1.26", cache: false }
+        with: { go-version: "1.27", cache: false }
       - uses: actions/cache@v4
         with:
           key: provider-${{ runner.os }}-${{ env.PROVIDER_COMMIT }}

@@ -11,7 +11,7 @@ variables:
   OPA_VERSION: 1.17.0
 
 default:
-  image: golang:1.26
+  image: golang:1.27
   before_script:
     - apt-get update -qq && apt-get install -qq unzip
     - curl -fsSL -o /tmp/terraform.zip "https://releases.hashicorp.com/terraform/$TERRAFORM_VERSION/terraform_${TERRAFORM_VERSION}_linux_amd64.zip"

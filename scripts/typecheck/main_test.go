@@ -22,7 +22,7 @@ func TestCheck(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			err := os.CopyFS(dir, fstest.MapFS{
-				"go.mod":       {Data: []byte("module example.test\ngo 1.26\n")},
+				"go.mod":       {Data: []byte("module example.test\ngo 1.27\n")},
 				"main.go":      {Data: []byte("package main\nimport \"example.test/stop\"\nfunc main() { stop.Now() }\n")},
 				"stop/stop.go": {Data: []byte(test.source)},
 			})
@@ -40,7 +40,7 @@ func TestCheck(t *testing.T) {
 func TestTestsAreChecked(t *testing.T) {
 	dir := t.TempDir()
 	err := os.CopyFS(dir, fstest.MapFS{
-		"go.mod":       {Data: []byte("module example.test\ngo 1.26\n")},
+		"go.mod":       {Data: []byte("module example.test\ngo 1.27\n")},
 		"stop.go":      {Data: []byte("package stop\n")},
 		"stop_test.go": {Data: []byte("package stop\nimport \"syscall\"\nvar _ = syscall.Kill\n")},
 	})

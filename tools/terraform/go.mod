@@ -1,7 +1,7 @@
 // The newest Terraform of the long tests. It has a licence of its own, so nothing of it is shipped.
 module github.com/kubewave/terraform-provider-component/tools/terraform
 
-go 1.26.4
+go 1.27.0
 
 tool github.com/hashicorp/terraform
 

@@ -41,12 +41,12 @@ func TestFreeTextBesideAMarkedInput(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := reportOf(t, `"data":{`+test.data+"}", test.inputs, test.marks, "", false)
-			for _, want := range strings.Fields(test.shown) {
+			for want := range strings.FieldsSeq(test.shown) {
 				if text := r.Markdown(CommentLimit); !strings.Contains(text, want) {
 					t.Errorf("the report lacks %s:\n%s", want, text)
 				}
 			}
-			for _, secret := range strings.Fields(test.lacks) {
+			for secret := range strings.FieldsSeq(test.lacks) {
 				if text := r.Markdown(CommentLimit) + r.Text(); strings.Contains(text, secret) {
 					t.Errorf("the report has %s:\n%s", secret, text)
 				}

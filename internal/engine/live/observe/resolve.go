@@ -38,8 +38,7 @@ func Resolve(
 		}
 
 		err := answers[gvk]
-		var notServed *cluster.NotServedError
-		if errors.As(err, &notServed) {
+		if notServed, ok := errors.AsType[*cluster.NotServedError](err); ok {
 			unserved[want.ID] = notServed
 			resolved = append(resolved, want)
 			continue

@@ -113,6 +113,11 @@ linters:
           - staticcheck
         # Kustomizations of others use what kustomize has deprecated, and have to be read.
         text: kustomize/api/types\.Kustomization.* is deprecated
+      - path: _test\.go$
+        linters:
+          - staticcheck
+        # Users have such keys, so the tests must decrypt with them.
+        text: age\.GenerateX25519Identity is deprecated
       - path: (^|/)(main\.go|test/|scripts/|tools/)
         linters:
           - forbidigo

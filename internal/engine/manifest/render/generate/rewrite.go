@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"text/template"
 	"text/template/parse"
 )
 
@@ -333,5 +334,15 @@ func stringNode(pos parse.Pos, value string) parse.Node {
 func assignNode(pos parse.Pos, name string, value *parse.CommandNode) *parse.ActionNode {
 	pipe := pipeNode(pos, value)
 	pipe.Decl = []*parse.VariableNode{variableNode(pos, name)}
-	return &parse.ActionNode{NodeType: parse.NodeAction, Pos: pos, Pipe: pipe}
+	return actionNode(pos, pipe)
+}
+
+// parsedAction is the model of new actions. To print itself, an action needs the delimiters of a tree, and only the
+// parser can give it one.
+var parsedAction = template.Must(template.New("").Parse("{{.}}")).Root.Nodes[0].(*parse.ActionNode)
+
+func actionNode(pos parse.Pos, pipe *parse.PipeNode) *parse.ActionNode {
+	action := *parsedAction
+	action.Pos, action.Pipe = pos, pipe
+	return &action
 }

@@ -134,7 +134,7 @@ func protectBraces(list *parse.ListNode) {
 			if braces := string(n.Text[len(withoutBraces):]); braces != "" {
 				n.Text = []byte(withoutBraces)
 				printBraces := pipeNode(n.Pos, commandNode(n.Pos, stringNode(n.Pos, braces)))
-				nodes = append(nodes, &parse.ActionNode{NodeType: parse.NodeAction, Pos: n.Pos, Pipe: printBraces})
+				nodes = append(nodes, actionNode(n.Pos, printBraces))
 			}
 		case *parse.IfNode:
 			protectBraces(n.List)

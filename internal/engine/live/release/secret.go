@@ -91,8 +91,12 @@ func encode(secret *unstructured.Unstructured, revision *helm.Release) error {
 		return err
 	}
 
+	// This is Helm's level. With a lower one, a large release could outgrow its Secret.
 	var packed bytes.Buffer
-	writer := gzip.NewWriter(&packed)
+	writer, err := gzip.NewWriterLevel(&packed, gzip.BestCompression)
+	if err != nil {
+		return err
+	}
 	if _, err := writer.Write(content); err != nil {
 		return err
 	}

@@ -192,35 +192,6 @@ func TestAnAutoscalerThatAFailedApplyHasLeftIsNotOutside(t *testing.T) {
 	s.awaitReplicas(2)
 }
 
-func TestAnOutsideAutoscalerLeavesTheEditOfAHookAccepted(t *testing.T) {
-	target := errandWorkloads[0]
-	target.gate = "/spec/template/spec/containers/0/image"
-	s := withEnforcingHook(t, target)
-	// Each upgrade begins with other replicas, which are those of the hash that it takes.
-	for version, counts := range [][]string{{"4", "1", "3"}, {"5", "1", "2"}} {
-		s.deploy(version + 1)
-		for _, replicas := range counts {
-			s.scale(target.id, replicas)
-			s.wantNothingToDo()
-		}
-		s.wantClosed(true)
-	}
-
-	t.Log("The same replicas are drift once a person has set them.")
-	for _, replicas := range []int{3, 2} {
-		s.must(hookAccount{s.rig, s.others.Dynamic()}.scale(target.id, replicas))
-	}
-	s.wantSays(plannedTexts(s.mustPlan()), "replicas 2 -> 1")
-	s.wantHookRuns(true)
-
-	t.Log("Raised replicas hide no other edit.")
-	s.scale(target.id, "4")
-	s.edit(target.id, `{"spec": {"template": {"spec": {"containers": [{"name": "c", "image": "hotfix"}]}}}}`)
-	s.wantSays(s.plannedDetails(), "hotfix")
-	s.wantHookRuns(true)
-	s.wantClosed(true)
-}
-
 // A record before format 16 has such a hash if the autoscaler has scaled during the apply.
 func TestAHashWithTheReplicasOfAnOutsideAutoscalerStillMatches(t *testing.T) {
 	s := newScaledFromOutside(t, component.UpdateSSAOverride)

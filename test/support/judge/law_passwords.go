@@ -45,7 +45,10 @@ func (h *hearing) losesPassword(id ID, secret States) bool {
 		if !hasValue(secret.Before, password) || isRestorable {
 			continue
 		}
-		hasIt := func(other States) bool { return hasValue(other.After, password) }
+		// No pod reads a record, in which gzip can leave a short text as it is.
+		hasIt := func(other States) bool {
+			return hasValue(other.After, password) && !recordName.MatchString(other.After.GetName())
+		}
 		if !slices.ContainsFunc(h.list(secretKind, id.Namespace), hasIt) {
 			return true
 		}

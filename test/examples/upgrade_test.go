@@ -28,6 +28,9 @@ var writers = map[int]string{
 // lastRelease is the commit from which the steps of CHANGELOG.md lead.
 const lastRelease = "f7d03ba6"
 
+// formerGo builds the earlier commits. With Go 1.27, they crash on a chart that generates values.
+const formerGo = "go1.26.12"
+
 // releasedFormats are the formats whose writers count as releases.
 var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, 14, 15}
 
@@ -160,7 +163,7 @@ func buildCommit(t *testing.T, commit string) (tree, provider string) {
 	must(t, err)
 	const program = "terraform-provider-component"
 	if _, err := os.Stat(filepath.Join(provider, program)); err != nil {
-		must(t, tfcli.Build(t.Context(), tree, provider, program))
+		must(t, tfcli.Build(t.Context(), tree, provider, program, "GOTOOLCHAIN="+formerGo))
 	}
 	return tree, provider
 }

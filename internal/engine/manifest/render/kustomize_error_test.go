@@ -196,7 +196,7 @@ generators: ["apiVersion: builtin\nkind: SecretGenerator\nmetadata: {name: g}\nf
 		},
 		"a field of a wrong type": {
 			map[string]string{"kustomization.yaml": "images: [{name: nginx, newTag: 1}]\n"},
-			[]string{"kustomization.yaml: invalid Kustomization: images.newTag must be a string, not a number"},
+			[]string{"kustomization.yaml: invalid Kustomization: images.0.newTag must be a string, not a number"},
 		},
 		"a broken patch of a Secret": {
 			map[string]string{

@@ -16,7 +16,7 @@ updates:
       # A new version of Kubernetes takes work by hand, and would hold up all other updates of the group.
       - dependency-name: k8s.io/*
         update-types: ["version-update:semver-minor"]
-      # These versions do not compile with the libraries of Kubernetes 1.37. Remove the entry with that version.
+      # These versions do not compile with the libraries of Kubernetes 1.37. Remove this entry when those get 1.38.
       - dependency-name: sigs.k8s.io/kustomize/*
         versions: [">= 0.21.3"]
       # Patterns in .Files.Glob must match the same files as in Helm, so this follows Helm's go.mod.

@@ -1,8 +1,6 @@
 package generate
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -299,14 +297,4 @@ func decodeResults(text json.RawMessage, function reflect.Type) ([]reflect.Value
 		results = append(results, reflect.Zero(function.Out(1)))
 	}
 	return results, true
-}
-
-// digest returns a digest of a value. The order of maps does not matter.
-func digest(value any) string {
-	text, err := json.Marshal(value)
-	if err != nil {
-		text = fmt.Appendf(nil, "%v", value)
-	}
-	sum := sha256.Sum256(text)
-	return hex.EncodeToString(sum[:10])
 }

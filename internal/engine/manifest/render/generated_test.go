@@ -164,6 +164,31 @@ data:
 	}
 }
 
+// A loop over the lines of a file in Latin-1, or over names that trunc has cut inside a letter, has items that are not
+// UTF-8. Records have the identities below.
+func TestGeneratedIdentitiesOfInvalidUTF8(t *testing.T) {
+	tests := map[string]struct{ line, function, want string }{
+		"a line in UTF-8":                   {"jürgen", "randAlpha 10", "b9063599678ef2cceeb7.1c6d3b018b745197006e.1"},
+		"a line in Latin-1":                 {"j\xfcrgen", "randAlpha 10", "32da025404b8ea128cfc.43f3e4e18eeac934b5a0.1"},
+		"a line that an editor has damaged": {"j\ufffdrgen", "randAlpha 10", "ce34e12ca170035381dc.e4090890111b128da557.1"},
+		"a line with both, and escapes":     {"<\"j\ufffd\xfc\xfc\\ufffd\">", "randAlpha 10", "25afd8880c3768396c55.c6d69da2ac47e98e1bcb.1"},
+		"an argument that is cut":           {"jürgen", `htpasswd (trunc 2 .) "password" | b64enc`, "3eed95d7cf7ddffc0900.dce571e4f1ab8a1aaa09.1"},
+	}
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			in := helmChart(t, map[string]string{
+				"users.txt": test.line,
+				"templates/secret.yaml": configMap("login") +
+					`data: {password: {{ range .Files.Lines "users.txt" }}{{ ` + test.function + " }}{{ end }}}\n",
+			})
+			got := slices.Collect(maps.Keys(mustRender(t, in).Generated))
+			if diff := cmp.Diff([]string{"templates/secret.yaml#" + test.want}, got); diff != "" {
+				t.Errorf("identities (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 // TestGeneratedValuesStay: a new version of a chart, and other values, change no generated value,
 // and give none to somebody else.
 func TestGeneratedValuesStay(t *testing.T) {

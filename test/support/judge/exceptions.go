@@ -9,7 +9,7 @@ const noException Exception = ""
 const (
 	recordIsNoObject       Exception = "The record is the Secret `component.NAME` in the component's namespace, split into several if it is large."
 	blueprintHasVersion    Exception = "Each content of a blueprint is an immutable version"
-	takeoverEndsRelease    Exception = "It deletes Helm's release Secrets."
+	takeoverEndsRelease    Exception = "When the objects are ready, it deletes Helm's release Secrets."
 	purgeDeletes           Exception = "An object with a `terraform-provider-component/purge-order` is deleted when all objects up to this wave are ready."
 	hookIsDeleted          Exception = "`hook-succeeded` deletes the object after the last hook of its event"
 	stuckPodIsDeleted      Exception = "So an apply or a rollback deletes unready pods of a superseded, unfinished revision, and warns."

@@ -210,7 +210,7 @@ func imageBlock() schema.Block {
 					Validators:          []validator.String{stringvalidator.LengthAtLeast(1)},
 				},
 				"new_name": schema.StringAttribute{Optional: true, MarkdownDescription: "New name of the image."},
-				"new_tag":  schema.StringAttribute{Optional: true, MarkdownDescription: "New tag of the image."},
+				"new_tag":  schema.StringAttribute{Optional: true, MarkdownDescription: "New tag of the image. It replaces a digest."},
 				"digest": schema.StringAttribute{
 					Optional:            true,
 					MarkdownDescription: "New digest of the image, such as `sha256:…`. It replaces a tag.",

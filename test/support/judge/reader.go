@@ -9,6 +9,13 @@ import (
 // Unfounded compares the plans of a user who may only read and of one who may write. It returns each planned value
 // that differs, and each statement that only the reader's warnings make. The reader may know less, and say so.
 func Unfounded(reader, writer string) (findings []string) {
+	// Only a dry run tells whether an adoption overwrites a value. So the reader leaves that open, and names the objects.
+	leavesOverwritesOpen := unknownOverwrites.MatchString(reader) && len(readWarnings(reader).titled(titleOverwrites)) > 0
+	if leavesOverwritesOpen {
+		reader = overwritesLines.ReplaceAllString(reader, "")
+		writer = overwritesLines.ReplaceAllString(writer, "")
+	}
+
 	ofReader, ofWriter := plannedLines(reader), plannedLines(writer)
 	for _, line := range surplus(ofReader, ofWriter) {
 		findings = append(findings, "only the reader plans: "+line)
@@ -18,7 +25,7 @@ func Unfounded(reader, writer string) (findings []string) {
 	}
 	known := readWarnings(writer)
 	for _, w := range readWarnings(reader) {
-		if titleUnchecked.MatchString(w.title) {
+		if titleUnchecked.MatchString(w.title) || leavesOverwritesOpen && titleOverwrites.MatchString(w.title) {
 			continue
 		}
 		var confirmed []string

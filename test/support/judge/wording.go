@@ -140,6 +140,13 @@ var phrasesOfApply = map[string]string{
 	keptAbsent:                             "to keep absent",
 }
 
+// The attribute "overwrites", and its warning.
+var (
+	overwritesLines   = regexp.MustCompile(`(?m)^ {6}\+ overwrites += (<<-EOT\n(?s:.*?)^ +EOT|.*)\n`)
+	unknownOverwrites = regexp.MustCompile(`(?m)^ {6}\+ overwrites += \(known after apply\)$`)
+	titleOverwrites   = regexp.MustCompile(`overwrites only what you have approved$`)
+)
+
 // Lines of an overview.
 var (
 	startOfOverview = regexp.MustCompile(`^( *)Overview:`)

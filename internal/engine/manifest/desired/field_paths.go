@@ -56,6 +56,7 @@ func fieldNotes(c component.Component, wants []*component.Want) []string {
 		{"sensitive_fields", maps.Keys(c.SensitiveFields)},
 		{"ready_when", maps.Keys(c.ReadyWhen)},
 		{"failed_when", maps.Keys(c.FailedWhen)},
+		{"regenerate", maps.Keys(c.Regenerate)},
 	} {
 		for _, pattern := range unused(attribute.patterns, wants) {
 			notes = append(notes,

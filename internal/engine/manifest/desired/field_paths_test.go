@@ -75,3 +75,18 @@ func TestPatternsOfCustomResources(t *testing.T) {
 		})
 	}
 }
+
+// Without the note, a user would believe that a leaked password has been replaced.
+func TestAMisspeltPatternOfRegenerateGetsANote(t *testing.T) {
+	for pattern, want := range map[string][]string{
+		"*":              nil,
+		"Secret/*/login": nil,
+		"Secret/*/logni": {`regenerate: no object matches "Secret/*/logni" (objects of this kind: Secret/app/login)`},
+	} {
+		content := component.Content{Regenerate: map[string]string{pattern: "1"}}
+		rendered := build(t, content, `{apiVersion: v1, kind: Secret, metadata: {name: login}}`).Rendered
+		if diff := cmp.Diff(want, rendered.Notes); diff != "" {
+			t.Errorf("%s: notes (-want +got):\n%s", pattern, diff)
+		}
+	}
+}

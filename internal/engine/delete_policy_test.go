@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -46,7 +47,7 @@ func TestDeletePolicyMeetsRemoval(t *testing.T) {
 		[]string{"pruned by an apply", "deleted with the component"},
 		func(row, column int) string {
 			item := record.Item{ID: object.ID{Kind: "ConfigMap", Namespace: "n", Name: "x"}, Traits: record.Traits{DeletePolicy: policies[row]}}
-			return fate(record.RemovalOf(item, column == 1))
+			return fate(leave.ByPolicy(item, column == 1))
 		})
 	want := lines(`
 		delete policy | pruned by an apply | deleted with the component
@@ -60,8 +61,8 @@ func TestDeletePolicyMeetsRemoval(t *testing.T) {
 	}
 }
 
-func fate(removal *record.Removal) string {
-	if removal.Orphan {
+func fate(removal *leave.Fate) string {
+	if removal.Stays() {
 		return "orphaned"
 	}
 	return "deleted"
@@ -84,7 +85,7 @@ func TestAdoptedObjectsThatHoldOthersAreOrphaned(t *testing.T) {
 			if column == 3 {
 				item.DeletePolicy = component.DeleteOrphan
 			}
-			return fate(record.RemovalOf(item, true))
+			return fate(leave.ByPolicy(item, true))
 		})
 	want := lines(`
 		kind | created | adopted | adopted, delete by its own annotation | adopted, orphan by its own annotation

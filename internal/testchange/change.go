@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -95,3 +96,11 @@ func Purged(c *decide.Change) { c.Policies.PurgeOrder = new(0) }
 
 // Managed says that the component provides the kind of the object.
 func Managed(c *decide.Change) { c.Managed = true }
+
+// OrphanIf returns the action for an object that leaves its component, and either stays in the cluster or is deleted.
+func OrphanIf(stays bool) leave.Action {
+	if stays {
+		return leave.Orphan
+	}
+	return leave.Delete
+}

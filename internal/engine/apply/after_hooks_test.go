@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -137,7 +138,7 @@ func TestWhichLeavingWorkloadsARollbackMayHaveToStart(t *testing.T) {
 		"no hook":                     {record.Item{ID: testinput.ID(web), Planned: "{}", Traits: record.Traits{Hook: true}}, false},
 		"no Job":                      {record.Item{ID: testinput.ID(migration), Planned: "{}"}, false},
 	} {
-		if got := workloadsAmong([]*record.Removal{{Item: c.item}}); (len(got) > 0) != c.want {
+		if got := workloadsAmong(leave.Fates{{Item: c.item}}); (len(got) > 0) != c.want {
 			t.Errorf("%s: got %d workloads", name, len(got))
 		}
 	}

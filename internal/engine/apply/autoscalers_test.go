@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/testchange"
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
@@ -12,12 +13,12 @@ import (
 func TestWhichRemovalsDeleteAnAutoscaler(t *testing.T) {
 	autoscaler := record.Item{ID: testinput.ID("HorizontalPodAutoscaler.autoscaling/shop/web")}
 	for name, c := range map[string]struct {
-		removal record.Removal
+		removal leave.Fate
 		want    bool
 	}{
-		"a pruned one":       {record.Removal{Item: autoscaler}, true},
-		"no orphaned one":    {record.Removal{Item: autoscaler, Orphan: true}, false},
-		"no pruned workload": {record.Removal{Item: record.Item{ID: testinput.ID(web)}}, false},
+		"a pruned one":       {leave.Fate{Item: autoscaler}, true},
+		"no orphaned one":    {leave.Fate{Item: autoscaler, Action: leave.Orphan}, false},
+		"no pruned workload": {leave.Fate{Item: record.Item{ID: testinput.ID(web)}}, false},
 	} {
 		if got := offlineRunner(updateOf()).deletesAutoscaler(&c.removal); got != c.want {
 			t.Errorf("%s: got %t", name, got)

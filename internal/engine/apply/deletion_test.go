@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/ledger"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -45,8 +46,8 @@ func TestWhenARefusedDeletionRestoresItsRecord(t *testing.T) {
 func TestWhichObjectsAStepOfADeletionRemoves(t *testing.T) {
 	done, due, later := record.Item{ID: testinput.ID(web)}, record.Item{ID: testinput.ID(db)}, record.Item{ID: testinput.ID("Namespace/shop")}
 	d := offlineDeletion(&record.Record{Inventory: []record.Item{done, due, later}})
-	d.ledger.Deleted(&record.Removal{Item: done})
-	if diff := cmp.Diff([]*record.Removal{{Item: due}}, d.remainingRemovals([]object.ID{later.ID})); diff != "" {
+	d.ledger.Deleted(&leave.Fate{Item: done})
+	if diff := cmp.Diff(leave.Fates{{Item: due}}, d.remainingRemovals([]object.ID{later.ID})); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -138,10 +139,10 @@ func (r *rollout) deleteHooks(ctx context.Context, hooks []*decide.Change) error
 		if hook.IsHookWithSharedID() {
 			// The chart has another object with the same kind and name. The entry is that object's, and must not
 			// change.
-			onDeleted = func(*record.Removal) {}
+			onDeleted = func(*leave.Fate) {}
 		}
 
-		removals := []*record.Removal{{Item: *item}}
+		removals := leave.Fates{{Item: *item}}
 		if err := r.remover.Run(ctx, removals, r.budget.Deadline(), onDeleted); err != nil {
 			return err
 		}

@@ -6,9 +6,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testchange"
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
@@ -28,7 +30,7 @@ func TestWhichRemovalsWaitForPods(t *testing.T) {
 		"no object that was purged":          {id: object.ID{Kind: "ConfigMap"}, phase: record.Completed},
 		"no kind that pods cannot name":      {id: object.ID{Kind: "Service"}},
 	} {
-		items := postponableItems([]*record.Removal{{Item: record.Item{ID: c.id, Phase: c.phase}, Orphan: c.orphan}},
+		items := postponableItems(leave.Fates{{Item: record.Item{ID: c.id, Phase: c.phase}, Action: testchange.OrphanIf(c.orphan)}},
 			[]*decide.Change{{Want: &component.Want{Object: pod}}})
 		if got := len(items) == 1; got != c.want {
 			t.Errorf("%s: got %v", name, got)

@@ -8,17 +8,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // removeOwnerReferences keeps Kubernetes from deleting objects together with the owners that the prune deletes. It comes
 // right before the prune, so that a controller has little time to set the references again.
 //
 // announce saves the record before the first write of an object that leaves the component.
-func (r *runner) removeOwnerReferences(ctx context.Context, announce func(context.Context, []*record.Removal) error) error {
-	leaving, _ := split(r.plan.Checked.Removals, func(removal *record.Removal) bool {
+func (r *runner) removeOwnerReferences(ctx context.Context, announce func(context.Context, leave.Fates) error) error {
+	leaving, _ := split(r.plan.Checked.Removals, func(removal *leave.Fate) bool {
 		return slices.ContainsFunc(r.plan.Checked.OutliveOwners, func(live *unstructured.Unstructured) bool {
 			return object.IDOf(live) == removal.Item.ID
 		})

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/testchange"
@@ -12,7 +13,7 @@ import (
 
 func TestWhatATakeoverMustBeAllowedToDelete(t *testing.T) {
 	leaving := func(traits record.Traits) decide.ChangeSet {
-		return decide.ChangeSet{Removals: []*record.Removal{record.RemovalOnPrune(record.Item{Traits: traits})}}
+		return decide.ChangeSet{Removals: leave.Fates{leave.InPrune(record.Item{Traits: traits})}}
 	}
 	for name, c := range map[string]struct {
 		set  decide.ChangeSet

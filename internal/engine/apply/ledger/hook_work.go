@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/drift"
@@ -16,7 +17,7 @@ import (
 // DeletedByHook records that a post- hook has deleted a Job. If that has done its work, its absence is no drift.
 func (l *Ledger) DeletedByHook(id object.ID) {
 	if item := l.item(id); item != nil && item.Phase == record.ItemReady {
-		l.Purged(&record.Removal{Item: *item})
+		l.Purged(&leave.Fate{Item: *item})
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -29,7 +30,7 @@ func TestAnEntryIsFoundAfterOthersArePruned(t *testing.T) {
 	for _, id := range ids[1:] {
 		l := New(nil, nil, &record.Record{Inventory: []record.Item{{ID: ids[0]}, {ID: ids[1]}, {ID: ids[2]}}}, component.Owner{})
 		l.item(id)
-		l.Pruned(&record.Removal{Item: record.Item{ID: ids[0]}})
+		l.Pruned(&leave.Fate{Item: record.Item{ID: ids[0]}})
 		if got := l.item(id); got == nil || got.ID != id {
 			t.Errorf("for %s: got %+v", id.Name, got)
 		}

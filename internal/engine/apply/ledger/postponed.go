@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
@@ -11,7 +12,7 @@ func (l *Ledger) Live() observe.LiveObjects { return l.live }
 
 // Postpone leaves the deletion of an object to a later apply, because pods still need it. apply is the number of this
 // one. Terraform requires the planned values in the state, so "changes" gets the entry only from the next refresh.
-func (l *Ledger) Postpone(removal *record.Removal, apply int64) {
+func (l *Ledger) Postpone(removal *leave.Fate, apply int64) {
 	if item := l.item(removal.Item.ID); item != nil {
 		item.Postponed = true
 		item.Phase = record.ItemReady

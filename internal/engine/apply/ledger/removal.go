@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -13,7 +14,7 @@ import (
 // objects. That marks them as being deleted, and saves the record.
 func (l *Ledger) BeginRemoval(
 	namedLosses loss.NamedLosses,
-) (announce func(context.Context, []*record.Removal) error) {
+) (announce func(context.Context, leave.Fates) error) {
 	// If the plan has named a Namespace and its PVCs, the entry of the Namespace lists these PVCs. After an
 	// interruption, the next plan can then name them again, although their StatefulSets are gone.
 	for _, data := range namedLosses {
@@ -29,7 +30,7 @@ func (l *Ledger) BeginRemoval(
 		}
 	}
 
-	return func(ctx context.Context, stage []*record.Removal) error {
+	return func(ctx context.Context, stage leave.Fates) error {
 		for _, removal := range stage {
 			if item := l.item(removal.Item.ID); item != nil {
 				item.Phase = record.ItemDeleting

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -13,7 +14,7 @@ import (
 // DeleteApprovedPVCs deletes the PVCs that the plan has named together with a Namespace, ahead of that Namespace.
 // The Namespace that holds the record is deleted after the record. After an interruption in between, nothing would
 // remember these PVCs.
-func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Removal) error {
+func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *leave.Fate) error {
 	// NamedPVCs are those whose loss the plan has announced. They stay if the Namespace is orphaned, or moves to
 	// another component.
 	if len(namespace.Item.NamedPVCs) == 0 || r.Guard.StaysInCluster(namespace) {
@@ -33,7 +34,7 @@ func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Remo
 	if err != nil || live[namespace.Item.ID] == nil {
 		return err
 	}
-	if err := r.Guard.ForLastCheck().Check(ctx, []*record.Removal{namespace}); err != nil {
+	if err := r.Guard.ForLastCheck().Check(ctx, leave.Fates{namespace}); err != nil {
 		return err
 	}
 

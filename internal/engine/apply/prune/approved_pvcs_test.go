@@ -4,15 +4,15 @@ import (
 	"context"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 func TestWhichNamespacesLoseNoPVCsAhead(t *testing.T) {
 	kept := removalOf("Namespace/shop", orphaned)
 	kept.Item.NamedPVCs = loss.NamedLosses{{ID: testinput.ID(data)}}
-	for name, namespace := range map[string]*record.Removal{
+	for name, namespace := range map[string]*leave.Fate{
 		"one that stays":                        kept,
 		"one whose PVCs the plan has not named": removalOf("Namespace/shop", deleted),
 	} {

@@ -3,26 +3,26 @@ package prune
 import (
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/operators"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // finalizerMayNeed reports whether a removal takes away something that a finalizer may need, such as a Secret or a
 // role. An object that stays counts only if its patch is undone, which can remove a key or a rule.
-func finalizerMayNeed(removal *record.Removal) bool {
-	return operators.IsNeededByFinalizers(removal.Item.ID.GroupKind()) && (!removal.Orphan || removal.Restores)
+func finalizerMayNeed(removal *leave.Fate) bool {
+	return operators.IsNeededByFinalizers(removal.Item.ID.GroupKind()) && (!removal.Stays() || removal.Action == leave.Unpatch)
 }
 
 // isFinalized reports whether an operator may clean up after an object. Every custom resource counts, because the
 // finalizers can be on its children, as with an ApplicationSet.
-func isFinalized(removal *record.Removal, live observe.LiveObjects) bool {
+func isFinalized(removal *leave.Fate, live observe.LiveObjects) bool {
 	id := removal.Item.ID
 	// An orphan stays, so nothing cleans up after it. What a finalizer may need, such as a Secret, waits for the
 	// finalized objects, and so cannot be one of them. Namespaces, StorageClasses and the like have a later rank than
 	// deleteRegular, so a Secret cannot wait for them.
-	if removal.Orphan || finalizerMayNeed(removal) || rankOf(id.GroupKind(), false) != deleteRegular {
+	if removal.Stays() || finalizerMayNeed(removal) || rankOf(id.GroupKind(), false) != deleteRegular {
 		return false
 	}
 	return !object.IsBuiltin(id.Group) || (live[id] != nil && object.HasControllerFinalizer(live[id]))
@@ -31,8 +31,8 @@ func isFinalized(removal *record.Removal, live observe.LiveObjects) bool {
 // neededByFinalizers returns the objects whose deletion waits for the finalizers of the same delete-order. For
 // example, the Secret with a password stays until the custom resource of its database is gone. To avoid a circular
 // wait, an object does not wait if it has a finalizer itself, or depends on an object that is finalized.
-func neededByFinalizers(removals []*record.Removal, live observe.LiveObjects) map[object.ID]bool {
-	waves := map[int][]*record.Removal{}
+func neededByFinalizers(removals leave.Fates, live observe.LiveObjects) map[object.ID]bool {
+	waves := map[int]leave.Fates{}
 	for _, removal := range removals {
 		waves[removal.Item.DeleteOrder] = append(waves[removal.Item.DeleteOrder], removal)
 	}
@@ -54,7 +54,7 @@ func neededByFinalizers(removals []*record.Removal, live observe.LiveObjects) ma
 }
 
 // finalizedAndDependents returns the objects that are finalized, and those that must be deleted before them.
-func finalizedAndDependents(wave []*record.Removal, live observe.LiveObjects) map[object.ID]bool {
+func finalizedAndDependents(wave leave.Fates, live observe.LiveObjects) map[object.ID]bool {
 	found := map[object.ID]bool{}
 	isFound := func(id object.ID) bool { return found[id] }
 

@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -44,11 +45,11 @@ func TestFinalizersKeepWhatTheyNeed(t *testing.T) {
 			objects: []string{app, secret, project}, dependsOn: map[int]int{1: 0}, want: "secret | app | project",
 		},
 	} {
-		var removals []*record.Removal
+		var removals leave.Fates
 		live := observe.LiveObjects{}
 		for i, text := range c.objects {
 			order, id, managed := ordered(t, text)
-			removals = append(removals, &record.Removal{Item: record.Item{ID: id, Traits: record.Traits{Managed: managed, DeleteOrder: order}}})
+			removals = append(removals, &leave.Fate{Item: record.Item{ID: id, Traits: record.Traits{Managed: managed, DeleteOrder: order}}})
 			live[id] = &unstructured.Unstructured{}
 			live[id].SetFinalizers(strings.Fields(c.finalizers[i]))
 		}
@@ -70,7 +71,7 @@ func TestFinalizersKeepWhatTheyNeed(t *testing.T) {
 
 func TestWhatAFinalizerMayNeed(t *testing.T) {
 	for name, c := range map[string]struct {
-		removal *record.Removal
+		removal *leave.Fate
 		want    bool
 	}{
 		"a deleted Secret":                {removalOf(login, deleted), true},
@@ -87,7 +88,7 @@ func TestWhatAFinalizerMayNeed(t *testing.T) {
 func TestAfterWhichObjectsAnOperatorCleansUp(t *testing.T) {
 	const finalizer = "metadata: {finalizers: [example.org/cleanup]}"
 	for name, c := range map[string]struct {
-		removal *record.Removal
+		removal *leave.Fate
 		live    string
 		want    bool
 	}{
@@ -117,7 +118,7 @@ func TestWhichSecretsWaitForACustomResource(t *testing.T) {
 		"even one that is gone already": {deleted, true},
 		"none that depends on it":       {dependent, false},
 	} {
-		needed := neededByFinalizers([]*record.Removal{removalOf(database, deleted), removalOf(login, c.secret)}, nil)
+		needed := neededByFinalizers(leave.Fates{removalOf(database, deleted), removalOf(login, c.secret)}, nil)
 		if got := needed[testinput.ID(login)]; got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}

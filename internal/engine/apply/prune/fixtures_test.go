@@ -1,6 +1,7 @@
 package prune
 
 import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -23,13 +24,13 @@ func offlineRemover() *Remover {
 	return &Remover{
 		Access: s,
 		Guard:  safeguard.NewSafeguard(s, &session.Peers{}, component.Owner{}, component.Component{}, nil),
-		onGone: func(*record.Removal) {},
+		onGone: func(*leave.Fate) {},
 	}
 }
 
 // removalOf returns what a destroy does with an object.
-func removalOf(id string, traits record.Traits) *record.Removal {
-	return record.RemovalOf(record.Item{Key: id, ID: testinput.ID(id), Traits: traits}, true)
+func removalOf(id string, traits record.Traits) *leave.Fate {
+	return leave.ByPolicy(record.Item{Key: id, ID: testinput.ID(id), Traits: traits}, true)
 }
 
 var (

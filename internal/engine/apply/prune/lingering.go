@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
@@ -15,7 +15,7 @@ import (
 type lingering = safeguard.Terminating
 
 // awaitInstances waits for the terminating instances of others whose operator the removals may delete.
-func (r *Remover) awaitInstances(ctx context.Context, removals []*record.Removal) error {
+func (r *Remover) awaitInstances(ctx context.Context, removals leave.Fates) error {
 	return r.awaitLingering(ctx, func() (lingering, error) {
 		return r.Guard.ForLastCheck().TerminatingInstances(ctx, removals)
 	})
@@ -23,8 +23,8 @@ func (r *Remover) awaitInstances(ctx context.Context, removals []*record.Removal
 
 // awaitInstancesAfter waits for the custom resources that the finalizers of a stage have deleted without waiting for
 // them. It looks only if later stages remain, and if the stage had an object whose type the component provides.
-func (r *Remover) awaitInstancesAfter(ctx context.Context, stage, remaining []*record.Removal) error {
-	hasManagedType := func(removal *record.Removal) bool { return removal.Item.Managed }
+func (r *Remover) awaitInstancesAfter(ctx context.Context, stage, remaining leave.Fates) error {
+	hasManagedType := func(removal *leave.Fate) bool { return removal.Item.Managed }
 	if len(remaining) == 0 || !slices.ContainsFunc(stage, hasManagedType) {
 		return nil
 	}

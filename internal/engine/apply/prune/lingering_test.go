@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -13,10 +14,10 @@ import (
 )
 
 func TestAfterWhichStagesNobodyLooksForInstances(t *testing.T) {
-	definition := []*record.Removal{removalOf(databaseCRD, deleted)}
-	for name, c := range map[string]struct{ stage, remaining []*record.Removal }{
-		"the last one":               {stage: []*record.Removal{removalOf(database, record.Traits{Managed: true})}},
-		"one without a managed type": {[]*record.Removal{removalOf(web, deleted)}, definition},
+	definition := leave.Fates{removalOf(databaseCRD, deleted)}
+	for name, c := range map[string]struct{ stage, remaining leave.Fates }{
+		"the last one":               {stage: leave.Fates{removalOf(database, record.Traits{Managed: true})}},
+		"one without a managed type": {leave.Fates{removalOf(web, deleted)}, definition},
 	} {
 		r := offlineRemover()
 		// With additional managed types, any look is a request.

@@ -7,8 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
@@ -44,12 +44,12 @@ func TestDependentsRememberChainsOfOwners(t *testing.T) {
 
 func TestWhoseDependentsAStageWaitsFor(t *testing.T) {
 	for name, c := range map[string]struct {
-		removal *record.Removal
+		removal *leave.Fate
 		want    bool
 	}{
 		"those of a deleted custom resource": {removalOf(database, deleted), true},
 		"not those of one that stays":        {removalOf(database, orphaned), false},
-		"nor of one that loses a patch":      {&record.Removal{Item: removalOf(database, patched).Item}, false},
+		"nor of one that loses a patch":      {&leave.Fate{Item: removalOf(database, patched).Item}, false},
 		"nor those of a built-in kind":       {removalOf(web, deleted), false},
 	} {
 		if got := offlineRemover().deletesCustomResource(c.removal); got != c.want {

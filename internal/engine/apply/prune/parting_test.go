@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -13,7 +14,10 @@ import (
 func TestWhichAdoptedObjectsAreMarkedIfTheyAreSpared(t *testing.T) {
 	for kind, want := range map[string]bool{"Secret": true, "ConfigMap": true, "PersistentVolumeClaim": false} {
 		for _, spared := range []bool{true, false} {
-			removal := &record.Removal{Orphan: true, Spared: spared}
+			removal := &leave.Fate{Action: leave.Orphan}
+			if spared {
+				removal.Keep(leave.Data, "")
+			}
 			removal.Item.ID = object.ID{Kind: kind, Namespace: "shop", Name: "login"}
 			removal.Item.Adopted = true
 			if got := offlineRemover().partingOf(removal, &unstructured.Unstructured{}).ForSuccessor; got != (want && spared) {
@@ -40,7 +44,7 @@ func TestWhatAReplacedChartLeavesAsAdopted(t *testing.T) {
 	} {
 		removal := removalOf(data, c.traits)
 		if c.keepsData {
-			removal.KeepData()
+			removal.Keep(leave.Data, "")
 		}
 		live := &unstructured.Unstructured{}
 		live.SetAnnotations(map[string]string{"helm.sh/resource-policy": c.resourcePolicy})

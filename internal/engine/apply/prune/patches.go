@@ -5,14 +5,14 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // undoPatch removes the patch of the component from an object of somebody else.
-func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error {
+func (r *Remover) undoPatch(ctx context.Context, removal *leave.Fate) error {
 	untilDeadline, cancel := context.WithDeadline(ctx, r.deadline)
 	defer cancel()
 
@@ -28,13 +28,13 @@ func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error 
 
 	id := removal.Item.ID
 	switch reason := cluster.ReasonOf(err); {
-	case cluster.IsUnnamedLoss(err) && removal.Restores:
-		// The request was not sent, because restoring the former values (Restores) would destroy data whose loss the
+	case cluster.IsUnnamedLoss(err) && removal.Action == leave.Unpatch:
+		// The request was not sent, because restoring the former values would destroy data whose loss the
 		// plan has not announced. For example, a StatefulSet with whenScaled: Delete had fewer replicas. The second
 		// call leaves the patched values, and only removes our field manager.
 		r.KeptData.Add(removal.Item.Key +
 			"   keeps the patched values, because restoring the previous ones would delete data")
-		removal.Restores = false
+		removal.Keep(leave.KeptPatch, "")
 		return r.undoPatch(ctx, removal)
 	case err == nil, reason == cluster.NotFound, reason == cluster.NamespaceMissing, reason == cluster.NotServed:
 		// The patch is undone, or its object is gone, alone or with its Namespace or CRD.

@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -31,7 +32,7 @@ func TestWhichDeletionsWaitForPods(t *testing.T) {
 
 func TestWhichRemovalsChangeTheServedKinds(t *testing.T) {
 	for name, c := range map[string]struct {
-		removal *record.Removal
+		removal *leave.Fate
 		want    bool
 	}{
 		"a deleted CRD":            {removalOf(databaseCRD, deleted), true},
@@ -58,7 +59,7 @@ func TestWhichPVCsTheNextComponentMayDelete(t *testing.T) {
 	} {
 		removal := removalOf(data, c.traits)
 		if c.keepsData {
-			removal.KeepData()
+			removal.Keep(leave.Data, "")
 		}
 		remover := offlineRemover()
 		remover.HandsOverAll = c.handsOverAll

@@ -5,6 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -23,7 +24,7 @@ func TestACRDIsDeletedAfterItsDelayedInstance(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			// The CRD depends on an object of its own group, which therefore is not its instance.
-			removals := []*record.Removal{
+			removals := leave.Fates{
 				{Item: record.Item{ID: gatewayCRD, Planned: stateJSON, Traits: dependsOn(widget)}},
 				{Item: record.Item{ID: widget}},
 				{Item: record.Item{ID: gateway, Traits: record.Traits{Managed: true}}},

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -30,7 +31,7 @@ func ordered(t *testing.T, text string) (order int, id object.ID, managed bool) 
 
 // printDelete prints stages, a line each: its objects go together, and are
 // gone before the next line begins.
-func printDelete(stages [][]*record.Removal) string {
+func printDelete(stages []leave.Fates) string {
 	var out strings.Builder
 	for _, stage := range stages {
 		var names []string
@@ -80,10 +81,10 @@ func TestDeleteOrder(t *testing.T) {
 		"nothing to delete is no stage": {},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var removals []*record.Removal
+			var removals leave.Fates
 			for _, text := range c.objects {
 				order, id, managed := ordered(t, text)
-				removals = append(removals, &record.Removal{Item: record.Item{ID: id, Traits: record.Traits{Managed: managed, DeleteOrder: order}}})
+				removals = append(removals, &leave.Fate{Item: record.Item{ID: id, Traits: record.Traits{Managed: managed, DeleteOrder: order}}})
 			}
 			rand.Shuffle(len(removals), func(i, j int) { removals[i], removals[j] = removals[j], removals[i] })
 			if diff := cmp.Diff(strings.TrimPrefix(strings.ReplaceAll(c.want, "\t", ""), "\n"), printDelete(Stages(removals, nil))); diff != "" {
@@ -96,14 +97,14 @@ func TestDeleteOrder(t *testing.T) {
 func TestWhichStageNeedNotWaitForPods(t *testing.T) {
 	const class = "StorageClass.storage.k8s.io/fast"
 	for name, c := range map[string]struct {
-		following *record.Removal
+		following *leave.Fate
 		want      string
 	}{
 		"the workloads, if only a class follows": {removalOf(class, deleted), web},
 		"a class with a delete-order of its own": {removalOf(class, record.Traits{DeleteOrder: 1}), class},
 		"the Namespace":                          {removalOf("Namespace/shop", deleted), "Namespace/shop"},
 	} {
-		stages := Stages([]*record.Removal{removalOf(web, deleted), c.following}, nil)
+		stages := Stages(leave.Fates{removalOf(web, deleted), c.following}, nil)
 		if got := lastBeforeClasses(stages)[0].Item.Key; got != c.want {
 			t.Errorf("%s: got %s", name, got)
 		}

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -65,15 +66,15 @@ func Deletion(namespace string, hooks []record.Hook) []Step {
 //
 // The objects of other hooks stay until the post-delete hooks have run. Helm never deletes them, so a post-delete Job
 // may run as the ServiceAccount of a pre-install hook.
-func (s Step) Due(removals []*record.Removal, hooks []record.Hook) []*record.Removal {
+func (s Step) Due(removals leave.Fates, hooks []record.Hook) leave.Fates {
 	if s.Event != hook.PostDelete {
 		return removals
 	}
 
-	var due, staying []*record.Removal
+	var due, staying leave.Fates
 	for _, removal := range removals {
 		switch {
-		case removal.Orphan && isHookOf(hooks, hook.PostDelete, removal.Item.ID):
+		case removal.Stays() && isHookOf(hooks, hook.PostDelete, removal.Item.ID):
 			// It keeps its ownership labels for now. Otherwise, the hook would adopt it instead of running.
 		case mayServePostDeleteHooks(removal.Item, hooks) && !removal.SparesSecret():
 			staying = append(staying, removal)
@@ -85,7 +86,7 @@ func (s Step) Due(removals []*record.Removal, hooks []record.Hook) []*record.Rem
 	// An object cannot outlast one that it uses. The loop also visits the removals that it appends.
 	for i := 0; i < len(due); i++ {
 		for _, removal := range staying {
-			if !due[i].Orphan && uses(removal.Item, due[i].Item.ID) && !slices.Contains(due, removal) {
+			if !due[i].Stays() && uses(removal.Item, due[i].Item.ID) && !slices.Contains(due, removal) {
 				due = append(due, removal)
 			}
 		}

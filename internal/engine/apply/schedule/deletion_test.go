@@ -4,17 +4,18 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
 func TestHookObjectsOutlastTheRegularOnes(t *testing.T) {
-	regular := func(group, kind, name string) *record.Removal {
+	regular := func(group, kind, name string) *leave.Fate {
 		id := object.ID{Group: group, Kind: kind, Namespace: "shop", Name: name}
-		return &record.Removal{Item: record.Item{ID: id, Planned: "{}"}}
+		return &leave.Fate{Item: record.Item{ID: id, Planned: "{}"}}
 	}
-	hook := func(group, kind, name string, needed ...*record.Removal) *record.Removal {
+	hook := func(group, kind, name string, needed ...*leave.Fate) *leave.Fate {
 		removal := regular(group, kind, name)
 		removal.Item.Hook = true
 		for _, other := range needed {
@@ -38,17 +39,17 @@ func TestHookObjectsOutlastTheRegularOnes(t *testing.T) {
 	unapplied := regular("", "Secret", "unapplied")
 	unapplied.Item.Planned = ""
 	orphan := regular("", "Secret", "after")
-	orphan.Orphan = true
+	orphan.Action = leave.Orphan
 	claim := regular("", "PersistentVolumeClaim", "data")
 	keptClaim := regular("", "PersistentVolumeClaim", "data")
-	keptClaim.KeepData()
+	keptClaim.Keep(leave.Data, "")
 	password := hook("", "Secret", "password")
-	password.KeepData()
+	password.Keep(leave.Data, "")
 	database := hook("apps", "Deployment", "database")
 	database.Item.Planned = `{"spec":{"template":{"spec":{"containers":[{"volumeMounts":[{"name":"v","mountPath":"/v"}]}],` +
 		`"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"data"}}]}}}}`
 
-	type removals = []*record.Removal
+	type removals = leave.Fates
 	for name, c := range map[string]struct {
 		removals removals
 		want     string

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
@@ -30,9 +31,9 @@ func IsCascadeRoot(id object.ID) bool {
 }
 
 // deletedRoots returns the Namespaces, CRDs and APIServices that removals delete.
-func deletedRoots(removals []*record.Removal) (roots []cascadeRoot) {
+func deletedRoots(removals leave.Fates) (roots []cascadeRoot) {
 	for _, removal := range removals {
-		if IsCascadeRoot(removal.Item.ID) && !removal.Orphan {
+		if IsCascadeRoot(removal.Item.ID) && !removal.Stays() {
 			roots = append(roots, cascadeRoot{id: removal.Item.ID})
 		}
 	}

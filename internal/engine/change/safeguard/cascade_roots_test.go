@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -12,7 +13,7 @@ import (
 
 func TestWhichDeletionsTakeOthersAlong(t *testing.T) {
 	for name, c := range map[string]struct {
-		removal *record.Removal
+		removal *leave.Fate
 		want    bool
 	}{
 		"a Namespace":           {deletionOf(shop), true},

@@ -4,6 +4,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -24,20 +25,20 @@ const (
 var managedDatabases = cascadeRoot{id: object.ID{Group: "example.org", Kind: "Db"}, stays: true}
 
 type (
-	removalList = []*record.Removal
+	removalList = leave.Fates
 	changeList  = []*decide.Change
 )
 
 func rootOf(id string) cascadeRoot { return cascadeRoot{id: testinput.ID(id)} }
 
-func deletionOf(id string) *record.Removal {
-	return &record.Removal{Item: record.Item{Key: id, ID: testinput.ID(id)}}
+func deletionOf(id string) *leave.Fate {
+	return &leave.Fate{Item: record.Item{Key: id, ID: testinput.ID(id)}}
 }
 
 // orphaningOf returns the removal of an object that stays in the cluster.
-func orphaningOf(id string, traits record.Traits) *record.Removal {
+func orphaningOf(id string, traits record.Traits) *leave.Fate {
 	removal := deletionOf(id)
-	removal.Orphan = true
+	removal.Keep(leave.Policy, "")
 	removal.Item.Traits = traits
 	return removal
 }

@@ -5,10 +5,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testchange"
 )
 
 func TestOrphansProtectTheirCascadeRoots(t *testing.T) {
@@ -24,7 +26,7 @@ func TestOrphansProtectTheirCascadeRoots(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			orphan := record.Item{Key: "w", ID: object.ID{Group: "example.org", Kind: "Widget", Namespace: "n", Name: "w"}}
 			_, got := OrphansBlockDestroyWarning("n/a", "example.com",
-				[]*record.Removal{{Item: orphan, Orphan: true}, {Item: record.Item{ID: c.root}, Orphan: c.stays}})
+				leave.Fates{{Item: orphan, Action: leave.Orphan}, {Item: record.Item{ID: c.root}, Action: testchange.OrphanIf(c.stays)}})
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Error(diff)
 			}
@@ -42,7 +44,7 @@ func TestTheStateAloneSaysWhichCRDAnOrphanNeeds(t *testing.T) {
 			{Key: crdKey, ID: crdKey},
 			{Key: orphan, ID: orphan, Traits: record.Traits{DeletePolicy: component.DeleteOrphan}},
 		}
-		removals := record.FromPrivate(component.Identity{}, component.Owner{}, prior).Removals()
+		removals := leave.InDestroy(record.FromPrivate(component.Identity{}, component.Owner{}, prior).Inventory)
 
 		if _, blocked := OrphansBlockDestroyWarning("n/a", "example.com", removals); blocked != (kind == "Gateway") {
 			t.Errorf("the CRD of %s is blocked: %t", kind, blocked)
@@ -54,7 +56,7 @@ func TestWhichObjectsThatStayProtectTheirNamespace(t *testing.T) {
 	purged := orphaningOf(login, record.Traits{})
 	purged.Item.Phase = record.Completed
 	for name, c := range map[string]struct {
-		removal *record.Removal
+		removal *leave.Fate
 		want    bool
 	}{
 		"an orphan":                           {orphaningOf(login, record.Traits{}), true},

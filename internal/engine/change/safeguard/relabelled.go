@@ -7,10 +7,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
@@ -23,11 +23,11 @@ func Relabelled(
 	s *session.Access,
 	owner component.Owner,
 	name string,
-	removals []*record.Removal,
+	removals leave.Fates,
 	live observe.LiveObjects,
 ) (warnings []fault.Warning, _ error) {
 	// Read by name what should be deleted, but was not found by its label. It is either gone or relabelled.
-	readUnlisted := func(ctx context.Context, removal *record.Removal) (*unstructured.Unstructured, error) {
+	readUnlisted := func(ctx context.Context, removal *leave.Fate) (*unstructured.Unstructured, error) {
 		if !mayBeRelabelled(removal, live) {
 			return nil, nil
 		}
@@ -80,8 +80,8 @@ func Relabelled(
 
 // mayBeRelabelled reports whether an object should be deleted, but is not among those with the owner's label. An
 // orphan stays anyway, and a purged object or an expired Job is expected to be gone.
-func mayBeRelabelled(removal *record.Removal, live observe.LiveObjects) bool {
-	return !removal.Orphan && !removal.Item.MayBeAbsent() && live[removal.Item.ID] == nil
+func mayBeRelabelled(removal *leave.Fate, live observe.LiveObjects) bool {
+	return !removal.Stays() && !removal.Item.MayBeAbsent() && live[removal.Item.ID] == nil
 }
 
 // isInOtherCluster reports whether the ownership labels of an object name the same component with another

@@ -3,6 +3,7 @@ package safeguard
 import (
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -13,7 +14,7 @@ func TestWhichObjectsMayHaveLostTheirLabel(t *testing.T) {
 	purged := deletionOf(login)
 	purged.Item.Phase = record.Completed
 	for name, c := range map[string]struct {
-		removal *record.Removal
+		removal *leave.Fate
 		live    observe.LiveObjects
 		want    bool
 	}{

@@ -9,10 +9,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -26,7 +26,7 @@ type WithoutOperator struct {
 
 // withoutOperator returns the instances that may lose their operator, as far as they can be listed.
 func (g Safeguard) withoutOperator(
-	ctx context.Context, removals []*record.Removal, changes []*decide.Change,
+	ctx context.Context, removals leave.Fates, changes []*decide.Change,
 ) []WithoutOperator {
 	roots := g.abandonedCRDs(removals, changes)
 	if len(roots) == 0 && len(g.managedTypes) == 0 {
@@ -70,10 +70,10 @@ func (g Safeguard) remainingInstances(results []scanResult) (all []WithoutOperat
 
 // abandonedCRDs returns the CRDs that stay while a workload is deleted, which may be their operator. CRDs that
 // also stay in the component count only if it keeps no workload.
-func (g Safeguard) abandonedCRDs(removals []*record.Removal, changes []*decide.Change) (roots []cascadeRoot) {
+func (g Safeguard) abandonedCRDs(removals leave.Fates, changes []*decide.Change) (roots []cascadeRoot) {
 	// The group apps has Deployments, StatefulSets and DaemonSets. A Job is no operator.
 	isWorkload := func(id object.ID) bool { return id.Group == object.StatefulSetKind.Group }
-	deletesWorkload := slices.ContainsFunc(removals, func(r *record.Removal) bool {
+	deletesWorkload := slices.ContainsFunc(removals, func(r *leave.Fate) bool {
 		return isWorkload(r.Item.ID) && !g.StaysInCluster(r)
 	})
 	if !deletesWorkload {
@@ -83,7 +83,7 @@ func (g Safeguard) abandonedCRDs(removals []*record.Removal, changes []*decide.C
 	// Collect all objects that stay, and pick the CRDs at the end. A removed patch does not count, because
 	// the component has only changed some fields of somebody else's CRD.
 	for _, removal := range removals {
-		if removal.Orphan && !removal.Item.IsPatch {
+		if removal.Stays() && !removal.Item.IsPatch {
 			roots = append(roots, cascadeRoot{id: removal.Item.ID, stays: true})
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -15,7 +16,7 @@ import (
 
 // BlamePendingRemovals adds advice to those problems of a failure that come from a quota, a webhook or a policy which
 // still waits for the prune. The user has just removed that cause, and repeating the apply would not help.
-func BlamePendingRemovals(failure error, removals []*record.Removal) {
+func BlamePendingRemovals(failure error, removals leave.Fates) {
 	for _, problem := range object.Problems(failure) {
 		if notReady, ok := errors.AsType[*fault.NotReadyError](problem); ok {
 			// The API server has refused a controller, whose condition or event is among the lines.
@@ -34,10 +35,10 @@ func BlamePendingRemovals(failure error, removals []*record.Removal) {
 
 // removalAdvice says how to get past the objects to prune to which a message attributes a refusal. It is empty if there
 // are none.
-func removalAdvice(said string, removals []*record.Removal) string {
+func removalAdvice(said string, removals leave.Fates) string {
 	var paragraphs []string
 	for _, removal := range removals {
-		if id := removal.Item.ID; !removal.Orphan && hasRefused(removal.Item, said) {
+		if id := removal.Item.ID; !removal.Stays() && hasRefused(removal.Item, said) {
 			paragraphs = append(paragraphs, id.String()+" is in the way. It has left the manifests, "+
 				"but is pruned only after all other objects are ready. Delete it first, and apply again:"+fault.DeleteCommand(id))
 		}

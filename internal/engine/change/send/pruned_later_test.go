@@ -7,8 +7,10 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testchange"
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
@@ -49,7 +51,7 @@ func TestWhichPendingRemovalsAreBlamed(t *testing.T) {
 			Err:    &fault.ServerError{Text: "omitted", Cause: apierrors.NewBadRequest(c.said)},
 			Advice: "Other advice.",
 		}
-		BlamePendingRemovals(errors.Join(notReady, secret), []*record.Removal{{Item: item, Orphan: c.stays}})
+		BlamePendingRemovals(errors.Join(notReady, secret), leave.Fates{{Item: item, Action: testchange.OrphanIf(c.stays)}})
 
 		for _, problem := range []error{notReady, secret} {
 			if got := strings.Contains(problem.Error(), c.removed+" is in the way"); got != c.want {

@@ -16,16 +16,8 @@ import (
 // those of a chart's crds/ folder, it reads only the metadata of these. CRDs are large, and that is enough to remove
 // their ownership labels.
 func ListForRemoval(
-	ctx context.Context, s *session.Access, owner component.Owner, removals []*record.Removal,
+	ctx context.Context, s *session.Access, owner component.Owner, items []record.Item, keepsCRDs bool,
 ) (LiveObjects, error) {
-	items := make([]record.Item, len(removals))
-	keepsCRDs := true
-	for i, removal := range removals {
-		items[i] = removal.Item
-		deletesCRD := !removal.Orphan && removal.Item.ID.GroupKind() == crd.Kind
-		keepsCRDs = keepsCRDs && !deletesCRD
-	}
-
 	read := func(ctx context.Context, target ListTarget, selector string) ([]unstructured.Unstructured, error) {
 		if keepsCRDs && target.GVK.GroupKind() == crd.Kind {
 			if list, ok := ListMetadata(ctx, s, target, selector); ok {

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -128,8 +129,8 @@ func TestALiveAnnotationOnlyPreventsDeletions(t *testing.T) {
 				after := before
 				ReadOwnership(session.New(session.Options{}), &after, pvc, false)
 				for _, destroy := range []bool{false, true} {
-					want := record.RemovalOf(before, destroy).Orphan || live.Orphans(destroy)
-					if stays := record.RemovalOf(after, destroy).Orphan; stays != want {
+					want := leave.ByPolicy(before, destroy).Stays() || live.Orphans(destroy)
+					if stays := leave.ByPolicy(after, destroy).Stays(); stays != want {
 						t.Errorf("recorded %s, live %s, adopted %t, destroy %t: it stays: %t", recorded, live, adopted, destroy, stays)
 					}
 				}

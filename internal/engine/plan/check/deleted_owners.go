@@ -13,11 +13,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -63,7 +63,7 @@ func (f *findings) findDeletedWithOwners(ctx context.Context, namedLosses loss.N
 	stillUsed := f.request.Preview.StillUsed()
 	for _, removal := range f.changeSet.Removals {
 		live := f.live[removal.Item.ID]
-		isNeeded := removal.Spared || stillUsed[removal.Item.Key] != "" && !removal.Item.OwnedByOthers
+		isNeeded := removal.Action == leave.Spare || stillUsed[removal.Item.Key] != nil && !removal.Item.OwnedByOthers
 		if !isNeeded || live == nil || loss.IsData(removal.Item.ID.GroupKind()) {
 			continue
 		}
@@ -91,7 +91,7 @@ func deletesDependents(change *decide.Change) bool {
 // RefuseLossWithOwners returns an error if the deletion of a component would take along data that it has to leave in the
 // cluster. An example is an adopted PVC with an owner reference to one of the component's Deployments.
 func RefuseLossWithOwners(
-	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, namedLosses loss.NamedLosses,
+	ctx context.Context, s *session.Access, removals leave.Fates, live observe.LiveObjects, namedLosses loss.NamedLosses,
 ) error {
 	return errors.Join(deletionsOf(removals, live).checkOrphans(ctx, s, removals, live, namedLosses)...)
 }
@@ -99,10 +99,10 @@ func RefuseLossWithOwners(
 // deletions are the live objects that an apply or a destroy deletes.
 type deletions map[types.UID]*unstructured.Unstructured
 
-func deletionsOf(removals []*record.Removal, live observe.LiveObjects) deletions {
+func deletionsOf(removals leave.Fates, live observe.LiveObjects) deletions {
 	deleted := deletions{}
 	for _, removal := range removals {
-		if !removal.Orphan {
+		if !removal.Stays() {
 			deleted.add(live[removal.Item.ID])
 		}
 	}
@@ -118,11 +118,11 @@ func (d deletions) add(live *unstructured.Unstructured) {
 
 // checkOrphans returns an error for each object with data that should stay in the cluster, but is lost with an owner.
 func (d deletions) checkOrphans(
-	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, namedLosses loss.NamedLosses,
+	ctx context.Context, s *session.Access, removals leave.Fates, live observe.LiveObjects, namedLosses loss.NamedLosses,
 ) (problems []error) {
 	for _, removal := range removals {
 		item := removal.Item
-		if !removal.Orphan || item.OwnedByOthers || !loss.IsData(item.ID.GroupKind()) {
+		if !removal.Stays() || item.OwnedByOthers || !loss.IsData(item.ID.GroupKind()) {
 			continue
 		}
 		if _, err := d.checkDependent(ctx, s, live[item.ID], namedLosses); err != nil {

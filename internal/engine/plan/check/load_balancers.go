@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
@@ -23,7 +24,7 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 		return f.unrecordedLoadBalancers(ctx)
 	case f.request.Replaced:
 		// A replacement deletes the Services of the old component, also those that the new one has.
-		return f.deletedLoadBalancers(base.Record.Removals(), notice.ServiceReplaced)
+		return f.deletedLoadBalancers(leave.InDestroy(base.Record.Inventory), notice.ServiceReplaced)
 	case base.CreateFindsRecord() && !record.IsComplete(base.Record):
 		return nil // Nobody uses the address of a failed first installation yet.
 	}
@@ -54,9 +55,9 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 }
 
 // deletedLoadBalancers names the Services with a load balancer that the removals delete.
-func (f *findings) deletedLoadBalancers(removals []*record.Removal, why notice.BalancerEnd) (notices []notice.Notice) {
+func (f *findings) deletedLoadBalancers(removals leave.Fates, why notice.BalancerEnd) (notices []notice.Notice) {
 	for _, removal := range removals {
-		if !removal.Orphan && traffic.HasLoadBalancer(f.live[removal.Item.ID]) {
+		if !removal.Stays() && traffic.HasLoadBalancer(f.live[removal.Item.ID]) {
 			notices = append(notices, notice.LoadBalancerEnds(removal.Item.ID, why))
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
@@ -42,11 +43,11 @@ func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Wan
 // announceDeletions tells the other components of the run which objects this one deletes. It returns an
 // error for each object that another component gets, unless the order of both is known.
 func announceDeletions(
-	tracker *moves.Tracker, owner component.Owner, removals []*record.Removal, applying bool, prefix string,
+	tracker *moves.Tracker, owner component.Owner, removals leave.Fates, applying bool, prefix string,
 ) []error {
 	var problems []error
 	for _, removal := range removals {
-		if removal.Orphan {
+		if removal.Stays() {
 			continue // The object stays in the cluster.
 		}
 

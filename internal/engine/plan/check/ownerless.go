@@ -3,9 +3,9 @@ package check
 import (
 	"context"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
@@ -13,11 +13,11 @@ import (
 // DisownCRDs tells the other components of the run which CRDs this one orphans. Another component may begin to use
 // such a CRD without adopting it, as when an operator moves its CRDs into a chart of their own. The CRD then has no
 // owner. It gets a notice, and its removal names that component as the reason why it stays.
-func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal) (notices []notice.Notice) {
+func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals leave.Fates) (notices []notice.Notice) {
 	for _, removal := range removals {
 		item := removal.Item
 		isOwnCRD := item.ID.GroupKind() == crd.Kind && !item.OwnedByOthers && !item.IsPatch
-		if !isOwnCRD || !removal.Orphan {
+		if !isOwnCRD || !removal.Stays() {
 			continue
 		}
 
@@ -25,7 +25,7 @@ func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*recor
 		tracker.Release(at, owner.ID)
 		if _, sharer, ok := tracker.Ownerless(at); ok {
 			sharerName := moves.ComponentOf(sharer)
-			removal.Stays("component " + sharerName + " uses it")
+			removal.Keep(leave.Shared, sharerName)
 			notices = append(notices, notice.Ownerless(item.ID, moves.ComponentOf(owner.ID), sharerName)...)
 		}
 	}

@@ -141,7 +141,7 @@ func (f *findings) formerWorkloads() (all []formerWorkload) {
 
 		// An orphan that keeps running is the first step of a move in two runs, and needs no warning. But it may be a
 		// rename if the apply adds objects, or if a failed apply has already scheduled this removal.
-		onlyOrphaned := removal.Orphan && !addsObjects && item.Phase != record.DeletionScheduled
+		onlyOrphaned := removal.Stays() && !addsObjects && item.Phase != record.DeletionScheduled
 		// MayBeAbsent is true of a purged object, and of a finished Job that expires.
 		isLastingOwnObject := !item.OwnedByOthers && !item.Hook && !item.MayBeAbsent()
 		if isLastingOwnObject && !moves && !onlyOrphaned {

@@ -3,7 +3,7 @@ package notice
 import (
 	"slices"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 )
 
 // cleanUpAdvice says what to do with the objects that stay for their data, or for pods.
@@ -16,12 +16,12 @@ func destroyAdvice(prefix string) string {
 }
 
 // pruneAdvice says how data survives an update, which only deletes it on request.
-func pruneAdvice(losses preview.Losses, prefix string) (advice string) {
-	isPruned := func(lost preview.Loss) bool { return lost.Cause == preview.Deletion && !lost.Unwanted }
+func pruneAdvice(losses leave.Losses, prefix string) (advice string) {
+	isPruned := func(lost leave.Loss) bool { return lost.Cause == leave.Deletion && !lost.Unwanted }
 	if slices.ContainsFunc(losses, isPruned) {
 		advice = " To keep the data, first apply the former manifests without the annotation " + prefix + "/delete-policy: delete."
 	}
-	if slices.ContainsFunc(losses, func(lost preview.Loss) bool { return lost.Unwanted }) {
+	if slices.ContainsFunc(losses, func(lost leave.Loss) bool { return lost.Unwanted }) {
 		advice += " To keep an object that must be absent, remove its manifest."
 	}
 	return advice

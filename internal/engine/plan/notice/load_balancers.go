@@ -5,6 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -54,7 +55,7 @@ func ReplacedLoadBalancers(
 		}
 
 		// A Service keeps its load balancer if it is orphaned, or moves to another component of the run.
-		if record.RemovalOf(item, true).Orphan || prior.Private.MovesTo[item.Key] != "" {
+		if leave.ByPolicy(item, true).Stays() || prior.Private.MovesTo[item.Key] != "" {
 			continue
 		}
 

@@ -3,7 +3,7 @@ package notice
 import (
 	"slices"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
@@ -16,7 +16,7 @@ var topicRemovalsNotInState = &topic{
 
 // RemovalsNotInState names the existing objects that an update prunes although the state lacks them, such as the
 // hooks of a deletion that has failed. The overview only counts them. A create names them in its own warning.
-func RemovalsNotInState(p preview.Preview, owned []*record.Removal) []Notice {
+func RemovalsNotInState(p preview.Preview, owned leave.Fates) []Notice {
 	if p.Baseline.IsCreate() {
 		return nil
 	}
@@ -25,7 +25,7 @@ func RemovalsNotInState(p preview.Preview, owned []*record.Removal) []Notice {
 	for _, removal := range owned {
 		key := removal.Item.Key
 		_, inState := p.Baseline.Prior.Objects[key]
-		stays := removal.Orphan || removal.Restores || p.Planned.Retains(key)
+		stays := removal.Stays() || removal.Action == leave.Unpatch || p.Planned.Retains(key)
 		// A postponed object has left the state on purpose: an earlier apply has only delayed its deletion.
 		if !inState && !stays && !removal.Item.Postponed {
 			lines = append(lines, " "+key)

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // orphanedObjects returns a notice for each removed object that stays in the cluster. reasons says why, by key.
@@ -15,7 +15,7 @@ import (
 // The notice of a CRD gets its API group, so that [sumUpOrphanedCRDs] can print "12 CRDs of example.com" instead. That
 // requires all removed CRDs of the group to stay for the same reason. Otherwise, that line could seem to include a
 // deleted one.
-func orphanedObjects(removals []*record.Removal, reasons map[string]string) (notices []Notice) {
+func orphanedObjects(removals leave.Fates, reasons map[string]string) (notices []Notice) {
 	reasonOfGroup := map[string]string{}
 	mixed := map[string]bool{}
 	for _, removal := range removals {
@@ -34,7 +34,7 @@ func orphanedObjects(removals []*record.Removal, reasons map[string]string) (not
 			if !mixed[group] {
 				n.group = group
 			}
-			if removal.Spared {
+			if removal.Action == leave.Spare {
 				n.advice = cleanUpAdvice
 			}
 			notices = append(notices, n)

@@ -3,6 +3,7 @@ package notice
 import (
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -16,7 +17,7 @@ func TestTheReasonToStayNamesTheMarkOfAnotherTool(t *testing.T) {
 		`"annotations":{"example.com/delete-policy":"orphan"}`:            "its delete policy is Orphan",
 	} {
 		item := record.Item{Traits: record.Traits{DeletePolicy: component.DeleteOrphan, DeleteExplicit: true}}
-		if got := whyItStays(record.RemovalOnPrune(item), `{"metadata":{`+metadata+`}}`); got != want {
+		if got := whyItStays(leave.InPrune(item), `{"metadata":{`+metadata+`}}`); got != want {
 			t.Errorf("%s: got %q, want %q", metadata, got, want)
 		}
 	}

@@ -105,7 +105,7 @@ func neededToDelete(ctx context.Context, s *session.Access, set decide.ChangeSet
 		item := removal.Item
 		served, err := s.Cluster.Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
 		// An orphan is not deleted. Without a served type, there is no resource to ask about.
-		if removal.Orphan || err != nil {
+		if removal.Stays() || err != nil {
 			continue
 		}
 

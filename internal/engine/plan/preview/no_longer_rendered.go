@@ -93,7 +93,7 @@ func (d *describer) losesCascadeRoot(id object.ID) bool {
 // count, because hooks are normally not pruned.
 func (d *describer) isDeletedByPrune(item record.Item) bool {
 	moves := d.priorOrEmpty().Private.MovesTo[item.Key] != ""
-	return !item.Hook && !moves && !d.isDesired(item.Key) && !d.prune().RemovalOf(item).Orphan
+	return !item.Hook && !moves && !d.isDesired(item.Key) && !d.prune().RemovalOf(item).Stays()
 }
 
 // containsKey reports whether one of the items has a key.

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -24,7 +25,7 @@ import (
 // allows for a password, and if it remembers such data ([record.Traits.PasswordOf]) or the user of such data needs it.
 // For a PVC without a user, any Secret in its namespace counts. Without anyMayHaveOne, a Secret that remembers nothing
 // has no generated value.
-func PasswordsOfData(prior *record.Prior, removals []*record.Removal, lost loss.NamedLosses, anyMayHaveOne bool) map[string]string {
+func PasswordsOfData(prior *record.Prior, removals leave.Fates, lost loss.NamedLosses, anyMayHaveOne bool) map[string]string {
 	s := newPasswordSearch(prior, removals, lost)
 	secrets := s.deletedSecrets(removals, anyMayHaveOne)
 	reasons := s.ofRemembered(secrets)
@@ -42,10 +43,10 @@ type passwordSearch struct {
 	mounts func() map[string]loss.Mounts
 }
 
-func newPasswordSearch(prior *record.Prior, removals []*record.Removal, lost loss.NamedLosses) passwordSearch {
+func newPasswordSearch(prior *record.Prior, removals leave.Fates, lost loss.NamedLosses) passwordSearch {
 	deleted := map[object.ID]bool{}
 	for _, removal := range removals {
-		deleted[removal.Item.ID] = !removal.Orphan
+		deleted[removal.Item.ID] = !removal.Stays()
 	}
 	return passwordSearch{
 		prior:   prior,
@@ -65,14 +66,14 @@ func newPasswordSearch(prior *record.Prior, removals []*record.Removal, lost los
 }
 
 // deletedSecrets returns the existing Secrets that removals delete by default, and that may have a password.
-func (s passwordSearch) deletedSecrets(removals []*record.Removal, anyMayHaveOne bool) (secrets []record.Item) {
+func (s passwordSearch) deletedSecrets(removals leave.Fates, anyMayHaveOne bool) (secrets []record.Item) {
 	for _, removal := range removals {
 		item := removal.Item
 		stateJSON := s.prior.Objects[item.Key]
 		private := s.private[item.Key]
 		// A refresh lets only an existing Secret remember. The state lacks one that a killed apply has created.
 		mayHaveValue := len(private.PasswordOf) > 0 || anyMayHaveOne && stateJSON != ""
-		isDeletedByDefault := item.ID.GroupKind() == object.SecretKind && !removal.Orphan && !item.AsksForDeletion()
+		isDeletedByDefault := item.ID.GroupKind() == object.SecretKind && !removal.Stays() && !item.AsksForDeletion()
 		if isDeletedByDefault && mayHaveValue && !private.Absent && mayOpenVolume(stateJSON) {
 			secrets = append(secrets, item)
 		}
@@ -81,7 +82,7 @@ func (s passwordSearch) deletedSecrets(removals []*record.Removal, anyMayHaveOne
 }
 
 // ofUsers returns those of the Secrets that one of the users of lasting data needs: the reason, by key.
-func (s passwordSearch) ofUsers(secrets []record.Item, users []*record.Removal) map[string]string {
+func (s passwordSearch) ofUsers(secrets []record.Item, users leave.Fates) map[string]string {
 	reasons := map[string]string{}
 	if len(secrets) == 0 {
 		return reasons // Most plans delete no Secret, and decoding all workloads is slow.
@@ -96,7 +97,7 @@ func (s passwordSearch) ofUsers(secrets []record.Item, users []*record.Removal) 
 
 		for _, secret := range secrets {
 			if use.needs(secret.ID) {
-				reasons[secret.Key] = cmp.Or(reasons[secret.Key], "it may have the password for "+data)
+				reasons[secret.Key] = cmp.Or(reasons[secret.Key], data)
 			}
 		}
 	}
@@ -108,7 +109,7 @@ func (s passwordSearch) ofRemembered(secrets []record.Item) map[string]string {
 	reasons := map[string]string{}
 	for _, secret := range secrets {
 		for _, pvc := range s.rememberedBy(secret) {
-			reasons[secret.Key] = "it may have the password for " + pvc.String()
+			reasons[secret.Key] = pvc.String()
 		}
 	}
 	return reasons
@@ -180,7 +181,7 @@ func (u dataUse) needs(secret object.ID) bool {
 }
 
 // useOf returns the data that an object leaves in the cluster. stateJSON is its text before or after the apply.
-func (s passwordSearch) useOf(user *record.Removal, stateJSON string) dataUse {
+func (s passwordSearch) useOf(user *leave.Fate, stateJSON string) dataUse {
 	item := user.Item
 	live := SnapshotOf(s.prior, item.Key, item.ID)
 	use := dataUse{namespace: item.ID.Namespace}
@@ -193,7 +194,7 @@ func (s passwordSearch) useOf(user *record.Removal, stateJSON string) dataUse {
 		return use
 	}
 
-	if user.Orphan && live.OwnsPVCs() {
+	if user.Stays() && live.OwnsPVCs() {
 		for _, pvc := range live.AllPVCs() {
 			if s.stays(pvc) {
 				use.pvcs = append(use.pvcs, pvc.ID)

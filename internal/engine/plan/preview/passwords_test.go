@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -97,7 +98,7 @@ func (p *pruning) see(key string, live loss.DataOwner) {
 // passwords returns the sorted keys of the Secrets that stay for volumes.
 func (p *pruning) passwords() []string {
 	reasons := p.StillUsed()
-	maps.DeleteFunc(reasons, func(_, why string) bool { return !strings.Contains(why, "password") })
+	maps.DeleteFunc(reasons, func(_ string, need *Need) bool { return need.Reason != leave.Password })
 	return slices.Sorted(maps.Keys(reasons))
 }
 

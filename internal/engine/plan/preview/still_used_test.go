@@ -33,8 +33,8 @@ func TestWhichMountedPVCsAPruneKeeps(t *testing.T) {
 			test.change(p)
 		}
 
-		if why := p.StillUsed()[claimKey]; (why != "") != test.stays {
-			t.Errorf("%s: the reason to keep the PVC is %q", name, why)
+		if why := p.StillUsed()[claimKey]; (why != nil) != test.stays {
+			t.Errorf("%s: the reason to keep the PVC is %v", name, why)
 		}
 	}
 }
@@ -75,8 +75,8 @@ func TestWhatAPruneKeepsForTheNextPod(t *testing.T) {
 			test.change(p)
 		}
 
-		if why := p.StillUsed()[test.leaving]; (why != "") != test.stays {
-			t.Errorf("%s: the reason to keep the object is %q", name, why)
+		if why := p.StillUsed()[test.leaving]; (why != nil) != test.stays {
+			t.Errorf("%s: the reason to keep the object is %v", name, why)
 		}
 	}
 }

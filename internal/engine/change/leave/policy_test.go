@@ -1,0 +1,59 @@
+package leave
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testinput"
+)
+
+func TestWhatStaysWhenAnObjectLeaves(t *testing.T) {
+	const pvc, secret = "PersistentVolumeClaim/shop/data", "Secret/shop/login"
+	for name, c := range map[string]struct {
+		id     string
+		traits record.Traits
+		// want is what a prune and a destroy do.
+		want string
+	}{
+		"an ordinary object":      {secret, record.Traits{}, "deleted deleted"},
+		"orphan":                  {secret, record.Traits{DeletePolicy: component.DeleteOrphan}, "stays stays"},
+		"orphan-on-apply":         {secret, record.Traits{DeletePolicy: component.DeleteOrphanOnApply}, "stays deleted"},
+		"orphan-on-delete":        {secret, record.Traits{DeletePolicy: component.DeleteOrphanOnDelete}, "deleted stays"},
+		"an object of others":     {secret, record.Traits{OwnedByOthers: true}, "stays stays"},
+		"a patch":                 {secret, record.Traits{IsPatch: true}, "restored restored"},
+		"an orphaned patch":       {secret, record.Traits{IsPatch: true, DeletePolicy: component.DeleteOrphanOnApply}, "stays restored"},
+		"a created PVC":           {pvc, record.Traits{}, "deleted deleted"},
+		"an adopted PVC":          {pvc, record.Traits{Adopted: true}, "stays stays"},
+		"one annotated to delete": {pvc, record.Traits{Adopted: true, DeleteExplicit: true}, "deleted deleted"},
+		"an adopted Secret":       {secret, record.Traits{Adopted: true}, "deleted deleted"},
+		"one with a controller":   {secret, record.Traits{Adopted: true, Controlled: true}, "stays stays"},
+	} {
+		var fates []string
+		for _, destroy := range []bool{false, true} {
+			switch removal := ByPolicy(record.Item{ID: testinput.ID(c.id), Traits: c.traits}, destroy); {
+			case !removal.Stays():
+				fates = append(fates, "deleted")
+			case removal.Action == Unpatch:
+				fates = append(fates, "restored")
+			default:
+				fates = append(fates, "stays")
+			}
+		}
+		if got := strings.Join(fates, " "); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestWhyAnOrphanStays(t *testing.T) {
+	for want, traits := range map[string]record.Traits{
+		"its delete policy is Orphan":                                      {DeletePolicy: component.DeleteOrphan},
+		"it keeps the patched values, because its delete policy is Orphan": {DeletePolicy: component.DeleteOrphan, IsPatch: true},
+	} {
+		if got := InPrune(record.Item{Traits: traits}).Why(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

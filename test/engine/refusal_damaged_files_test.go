@@ -11,6 +11,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
@@ -60,7 +61,7 @@ func TestADamagedFileDeletesNothing(t *testing.T) {
 				switch {
 				case err != nil && !strings.Contains(full(err), name):
 					t.Errorf("the error does not name %s: %s\n%s", name, full(err), damaged)
-				case err == nil && len(planned.Checked.Removals)+len(planned.Preview.Planned.Postponed) > 0:
+				case err == nil && len(planned.Checked.Removals)+len(planned.Preview.Planned.Fates.With(leave.Postpone)) > 0:
 					t.Errorf("the plan removes an object because of %s:\n%s", name, damaged)
 				}
 			}

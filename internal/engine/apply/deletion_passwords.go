@@ -23,7 +23,7 @@ import (
 func (d *deletion) refuseToLosePasswords(ctx context.Context, owned observe.LiveObjects) error {
 	rec := d.ledger.Record()
 	switch {
-	case !d.leavesVolumesToCreate(), generated.AreInSecrets(rec.Generated, owned):
+	case d.Approved != nil, !d.fates.HaveVolumes(), generated.AreInSecrets(rec.Generated, owned):
 		return nil
 	case d.Replanned:
 		// With create_before_destroy, the create is over. A refusal would only leave the instance deposed.

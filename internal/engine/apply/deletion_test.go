@@ -68,30 +68,6 @@ func TestWhenADeletionRepeatsAStep(t *testing.T) {
 	}
 }
 
-func TestWhichDeletionsLeaveVolumesToACreate(t *testing.T) {
-	for name, c := range map[string]struct {
-		id                     string
-		hasData, destroy, want bool
-	}{
-		"the replacement of a StatefulSet":        {id: db, want: true},
-		"no destroy":                              {id: db, destroy: true},
-		"that of a custom resource with PVCs":     {id: database, hasData: true, want: true},
-		"none of a custom resource without":       {id: database},
-		"none that keeps only a CRD for its data": {id: databaseCRD, hasData: true},
-	} {
-		d := offlineDeletion(&record.Record{Inventory: []record.Item{{ID: testinput.ID(c.id)}}})
-		if c.hasData {
-			d.toKeep = []object.ID{testinput.ID(c.id)}
-		}
-		if c.destroy {
-			d.Approved = &DeletionPlan{}
-		}
-		if got := d.leavesVolumesToCreate(); got != c.want {
-			t.Errorf("%s: got %t", name, got)
-		}
-	}
-}
-
 func TestWhenADeletionWarnsOfLostHooks(t *testing.T) {
 	for name, c := range map[string]struct {
 		manifest      string

@@ -50,15 +50,6 @@ func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
 	return after
 }
 
-// RulesRestored returns the rules of an object after its patch is taken back. live.Former has the values from before
-// the patch.
-func RulesRestored(live loss.Snapshot) loss.Rules {
-	after := loss.Rules{}
-	maps.Copy(after, live.Rules)
-	maps.Copy(after, live.Former)
-	return after
-}
-
 // Ignores reports whether ignore_fields leaves a field of an object to others. A pattern can name the field or
 // anything around it, as /spec does for /spec/replicas.
 func Ignores(want *component.Want, field loss.Field) bool {

@@ -55,7 +55,7 @@ func TestAStopNeverDeletesThePVCsOfItsReplicas(t *testing.T) {
 func TestUndoingAPatchRestoresOnlyThePatchedRules(t *testing.T) {
 	live := loss.Snapshot{Former: loss.Rules{loss.Replicas: "1"}}
 	live.Rules = loss.Rules{loss.Replicas: "3", loss.WhenScaled: "Delete"}
-	if diff := cmp.Diff(loss.Rules{loss.Replicas: "1", loss.WhenScaled: "Delete"}, RulesRestored(live)); diff != "" {
+	if diff := cmp.Diff(loss.Rules{loss.Replicas: "1", loss.WhenScaled: "Delete"}, live.RulesRestored()); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -76,8 +76,15 @@ type Fate struct {
 	Reason Reason
 	// For is the component, workload, data or mark that the reason names.
 	For string
-	// Losses is the data that the action destroys. Only [Decide] sets it.
+
+	// Only [Decide] sets the other fields.
+
+	// Losses is the data that the action destroys.
 	Losses Losses
+	// IsInUse means that the manifests, or data that stays, still need the object, even if it stays for another reason.
+	IsInUse bool
+	// IsGone means that the object was cleaned up when its work was done, as with hook-succeeded.
+	IsGone bool
 }
 
 // Stays reports whether the object remains in the cluster.
@@ -90,6 +97,9 @@ func (f *Fate) IsRetained() bool { return f.Action == Postpone || f.Action == Ke
 func (f *Fate) StaysByItself() bool {
 	return f.Reason == Adopted || f.Action == Spare && f.Reason != Policy && f.Reason != KeepMark
 }
+
+// KeepsRunning reports whether a custom resource stays only for its PVCs.
+func (f *Fate) KeepsRunning() bool { return f.Reason == Data && loss.IsCustom(f.Item.ID.GroupKind()) }
 
 // SparesSecret reports whether the object is a spared Secret. It leaves before all other objects, because a later plan
 // that finds its workload gone would see no reason to keep it.
@@ -124,7 +134,7 @@ func (f *Fate) Keep(reason Reason, name string) {
 // Why tells the user why the object stays. It is empty for a deleted one.
 func (f *Fate) Why() string {
 	policy := "its delete policy is " + string(f.Item.DeletePolicy)
-	if f.Reason == Data && loss.IsCustom(f.Item.ID.GroupKind()) {
+	if f.KeepsRunning() {
 		return "it owns PVCs, and keeps running"
 	}
 
@@ -160,6 +170,11 @@ func (all Fates) With(action Action) Fates {
 	return all.Where(func(fate *Fate) bool { return fate.Action == action })
 }
 
+// For returns the fates with a reason.
+func (all Fates) For(reason Reason) Fates {
+	return all.Where(func(fate *Fate) bool { return fate.Reason == reason })
+}
+
 // ByKey returns the fates by the keys of their objects.
 func (all Fates) ByKey() map[string]*Fate {
 	byKey := make(map[string]*Fate, len(all))
@@ -190,6 +205,11 @@ func (all Fates) CRDs() crd.Index {
 // KeepsCRDs reports whether no CRD is deleted.
 func (all Fates) KeepsCRDs() bool {
 	return !slices.ContainsFunc(all, func(fate *Fate) bool { return !fate.Stays() && fate.Item.ID.GroupKind() == crd.Kind })
+}
+
+// HaveVolumes reports whether one of the objects is storage, can request some, or stays for its PVCs.
+func (all Fates) HaveVolumes() bool {
+	return slices.ContainsFunc(all, func(fate *Fate) bool { return loss.HasVolumes(fate.Item.ID.GroupKind()) || fate.KeepsRunning() })
 }
 
 // Losses returns the data that is destroyed.

@@ -1,6 +1,15 @@
 package leave
 
-import "github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+import (
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
 
 // InPrune returns the fate that the policies alone give an object which is no longer rendered.
 func InPrune(item record.Item) *Fate { return ByPolicy(item, false) }
@@ -10,6 +19,30 @@ func InDestroy(inventory []record.Item) Fates {
 	fates := make(Fates, len(inventory))
 	for i, item := range inventory {
 		fates[i] = ByPolicy(item, true)
+	}
+	return fates
+}
+
+// AfterHooks returns the fates of a deletion for its present inventory, which delete hooks add to and rewrite. What such a
+// hook has brought goes by its policy.
+func (all Fates) AfterHooks(inventory []record.Item) Fates {
+	decided := make(map[object.ID]*Fate, len(all))
+	for _, fate := range all {
+		decided[fate.Item.ID] = fate
+	}
+
+	fates := InDestroy(inventory)
+	for i, fate := range fates {
+		earlier := decided[fate.Item.ID]
+		if earlier == nil {
+			continue
+		}
+		// A hook that rewrites an object can change its policy, but none of these reasons.
+		if earlier.Action == Spare || earlier.Action == DeleteWithoutPVCs && !fate.Stays() || earlier.Reason == Moved {
+			updated := *earlier
+			updated.Item = fate.Item
+			fates[i] = &updated
+		}
 	}
 	return fates
 }
@@ -36,4 +69,36 @@ func ByPolicy(item record.Item, wholeComponent bool) *Fate {
 		fate.Keep(Adopted, "")
 	}
 	return fate
+}
+
+// byPolicy is [ByPolicy] with the policy that the component has now, and with the reason that its user knows.
+func (d *decider) byPolicy(item record.Item) *Fate {
+	// The item has the policy of the last apply. Either one keeps the object, because a mistaken deletion cannot be undone.
+	if !item.DeleteExplicit && d.Component.Defaults.Delete == component.DeleteOrphan {
+		item.DeletePolicy = component.DeleteOrphan
+	}
+
+	fate := ByPolicy(item, d.Occasion.removesComponent())
+	if fate.Reason == Policy && item.DeletePolicy == component.DeleteOrphan && item.DeleteExplicit {
+		fate.Reason, fate.For = originOfPolicy(item.ID, d.prior.Objects[item.Key])
+	}
+	return fate
+}
+
+// originOfPolicy returns why an object has the delete policy orphan. The provider turns the rules of Helm, Argo CD and Flux
+// into that policy. The user has never set it then, so the reason names the rule instead.
+func originOfPolicy(id object.ID, stateJSON string) (_ Reason, mark string) {
+	content, _ := object.DecodeCanonical(stateJSON) // An object that was never applied has no text.
+	applied := &unstructured.Unstructured{Object: content}
+	if mark := component.KeepMarkOf(applied); mark != "" {
+		return KeepMark, mark
+	}
+
+	// The rendering gives the files of crds/ an apply order of their own, by which they can be recognized.
+	for key, value := range applied.GetAnnotations() {
+		if id.GroupKind() == crd.Kind && strings.HasSuffix(key, "/apply-order") && component.IsOrderOfCRDs(value) {
+			return ChartCRD, ""
+		}
+	}
+	return Policy, ""
 }

@@ -57,3 +57,38 @@ func TestWhyAnOrphanStays(t *testing.T) {
 		}
 	}
 }
+
+func TestThePolicyOfAnObjectThatLeaves(t *testing.T) {
+	const deleted, orphaned = component.DeleteDelete, component.DeleteOrphan
+	for name, c := range map[string]struct {
+		lastApply, now, want component.DeletePolicy
+		annotated            bool
+	}{
+		"Orphan takes effect in the apply that sets it": {lastApply: deleted, now: orphaned, want: orphaned},
+		"Delete does not":              {lastApply: orphaned, now: deleted, want: orphaned},
+		"the object's annotation wins": {lastApply: deleted, annotated: true, now: orphaned, want: deleted},
+	} {
+		item := record.Item{Traits: record.Traits{DeletePolicy: c.lastApply, DeleteExplicit: c.annotated}}
+		in := Input{Leaving: []record.Item{item}}
+		in.Component.Defaults.Delete = c.now
+		if got := Decide(in)[0].Item.DeletePolicy; got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestTheReasonToStayNamesTheMarkOfAnotherTool(t *testing.T) {
+	for metadata, want := range map[string]string{
+		`"annotations":{"helm.sh/resource-policy":"keep"}`:                "it has the annotation helm.sh/resource-policy: keep",
+		`"annotations":{"kustomize.toolkit.fluxcd.io/prune":"disabled"}`:  "it has the annotation kustomize.toolkit.fluxcd.io/prune: disabled",
+		`"labels":{"kustomize.toolkit.fluxcd.io/prune":"disabled"}`:       "it has the label kustomize.toolkit.fluxcd.io/prune: disabled",
+		`"annotations":{"argocd.argoproj.io/sync-options":"Prune=false"}`: "it has the annotation argocd.argoproj.io/sync-options: Prune=false",
+		`"annotations":{"example.com/delete-policy":"orphan"}`:            "its delete policy is Orphan",
+	} {
+		item := record.Item{Traits: record.Traits{DeletePolicy: component.DeleteOrphan, DeleteExplicit: true}}
+		prior := &record.Prior{State: record.State{Objects: map[string]string{"": `{"metadata":{` + metadata + `}}`}}}
+		if got := Decide(Input{Leaving: []record.Item{item}, Baseline: record.Baseline{Prior: prior}})[0].Why(); got != want {
+			t.Errorf("%s: got %q, want %q", metadata, got, want)
+		}
+	}
+}

@@ -14,6 +14,7 @@
 //
 // # Where to look
 //
+//   - Which kinds can hold data? kinds.go.
 //   - Which data does a request destroy? loss.go.
 //   - Does a pending PVC hold data? pending_pvcs.go.
 //   - Which PVCs does a workload mount? mounts.go.
@@ -23,10 +24,8 @@ package loss
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -42,20 +41,6 @@ type Data struct {
 	// Policy is [PVC.Policy].
 	Policy string `json:"-"`
 }
-
-// IsData reports whether the objects of a kind are data themselves, or contain objects of others. For a live
-// object, ask [DataOwner.HasData].
-func IsData(kind schema.GroupKind) bool {
-	return kind == object.PVCKind || kind == object.VolumeKind || kind == object.NamespaceKind || kind == crd.Kind
-}
-
-// IsDataOwner reports whether a request for an object of a kind can destroy data.
-func IsDataOwner(kind schema.GroupKind) bool {
-	return IsData(kind) || kind == object.StatefulSetKind || IsCustom(kind)
-}
-
-// IsCustom reports whether the objects of a kind are custom resources, which hold the PVCs that they own.
-func IsCustom(kind schema.GroupKind) bool { return !object.IsBuiltin(kind.Group) }
 
 // DestroyedData returns the data that a request destroys. after are the replicas and policies that the object has after the
 // request; nil for a deletion.

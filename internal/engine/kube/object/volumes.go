@@ -2,15 +2,9 @@ package object
 
 import (
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
-
-// HasVolumes reports whether objects of a kind are persistent volumes, or can request some.
-func HasVolumes(kind schema.GroupKind) bool {
-	return kind == PVCKind || kind == VolumeKind || kind == StatefulSetKind
-}
 
 // CompareSizes compares two quantities of an object. It returns 0 if one of them is invalid or missing.
 func CompareSizes(a, b any) int {

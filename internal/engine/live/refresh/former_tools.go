@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/gitops"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -44,7 +45,7 @@ func (r *refresher) deletableByFormerTools(live observe.LiveObjects) gitops.Dele
 			// The usual case: the component keeps the object up to date.
 			manifest, _ := object.DecodeCanonical(item.Planned) // The comparison reports unreadable JSON.
 			deletable.Add(gitops.Object{Live: found, Manifest: manifest, TakesOver: takesOver})
-		case gitops.HoldsData(item.ID):
+		case loss.IsDataOfApplication(item.ID.GroupKind()):
 			// Of the objects that are created once, the warning only names those with data: PVCs and Namespaces. No
 			// update removes their annotations, so neither their manifest nor takesOver matters.
 			deletable.Add(gitops.Object{Live: found})

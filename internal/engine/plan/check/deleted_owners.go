@@ -60,10 +60,9 @@ func (f *findings) findDeletedWithOwners(ctx context.Context, namedLosses loss.N
 	}
 
 	// An operator may have made its custom resource the owner of the Secret with its password.
-	stillUsed := f.request.Preview.StillUsed()
 	for _, removal := range f.changeSet.Removals {
 		live := f.live[removal.Item.ID]
-		isNeeded := removal.Action == leave.Spare || stillUsed[removal.Item.Key] != nil && !removal.Item.OwnedByOthers
+		isNeeded := removal.Action == leave.Spare || removal.IsInUse && !removal.Item.OwnedByOthers
 		if !isNeeded || live == nil || loss.IsData(removal.Item.ID.GroupKind()) {
 			continue
 		}

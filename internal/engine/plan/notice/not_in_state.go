@@ -25,9 +25,8 @@ func RemovalsNotInState(p preview.Preview, owned leave.Fates) []Notice {
 	for _, removal := range owned {
 		key := removal.Item.Key
 		_, inState := p.Baseline.Prior.Objects[key]
-		stays := removal.Stays() || removal.Action == leave.Unpatch || p.Planned.Retains(key)
 		// A postponed object has left the state on purpose: an earlier apply has only delayed its deletion.
-		if !inState && !stays && !removal.Item.Postponed {
+		if !inState && !removal.Stays() && !removal.Item.Postponed {
 			lines = append(lines, " "+key)
 		}
 	}

@@ -6,7 +6,7 @@
 //
 // # Which data a plan names
 //
-// An update deletes data only on request; see [Prune]. The rest stays, with the Secrets that may have its password.
+// An update deletes data only on request; see [leave.Decide]. The rest stays, with the Secrets that may have its password.
 //
 // The plan of a deletion reads the present PVCs, if the cluster answers within 10 seconds. Otherwise, what a
 // plan names depends only on the configuration, the state and the last refresh:
@@ -50,9 +50,8 @@
 //
 //   - Which texts does the plan print? actions.go, details.go, overview.go, counts.go, long_texts.go, schemas.go.
 //   - Which hooks run, and in which waves are objects written? hooks.go, deleted_jobs.go, order.go.
-//   - Which data is lost? losses.go, approved_losses.go.
-//   - What stays although it is no longer rendered? prune.go if it has data, still_used.go if the manifests use it,
-//     postponed.go if pods do, passwords*.go if a volume does, and no_longer_rendered.go for hooks.
+//   - Which data is lost? losses.go.
+//   - What happens to an object that is no longer rendered? fates.go, no_longer_rendered.go, unknown_needs.go.
 //   - Which workloads restart? restarts.go, disruptions.go, unmasked.go, scaled.go, changed_config.go.
 //   - Which manual edits are removed? removed_edits.go, change/decide/removed_edits.go. For those of hooks, hook_edits.go.
 //   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.

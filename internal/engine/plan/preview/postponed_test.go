@@ -49,13 +49,14 @@ func TestConfigurationOfRunningPods(t *testing.T) {
 			if !c.item.Postponed {
 				prior.Objects[key] = "{}"
 			}
-			p := &describer{Component: component.Component{Handling: c.handling}, Baseline: record.Baseline{Prior: prior},
-				Rendered: &desired.Rendered{}, Planned: Planned{State: record.State{Objects: map[string]string{}}}}
+			p := Preview{Component: component.Component{Handling: c.handling}, Baseline: record.Baseline{Prior: prior}}
+			p.Desired.Rendered = &desired.Rendered{}
+			p.Planned.Objects = map[string]string{}
 			if c.changes {
 				p.Planned.Objects["new"] = "{}"
-				p.Rendered.Wants = []*component.Want{{Key: "new", ID: object.ID{Kind: "ConfigMap", Name: "new"}, Object: &unstructured.Unstructured{}}}
+				p.Desired.Rendered.Wants = []*component.Want{{Key: "new", ID: object.ID{Kind: "ConfigMap", Name: "new"}, Object: &unstructured.Unstructured{}}}
 			}
-			p.describe()
+			p.Planned = Describe(p)
 			if diff := cmp.Diff([]string{c.want, c.summary}, []string{p.Planned.Changes[key], p.Planned.Summary}); diff != "" {
 				t.Error(diff)
 			}

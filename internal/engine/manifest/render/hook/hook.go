@@ -14,7 +14,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -127,7 +128,7 @@ func deleteHooks(options Options, o Object, weightSpan int) []ForEvent {
 
 		copied := object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin, Substituted: o.Substituted, Notes: o.Notes}
 		annotations := map[string]string{"apply-order": strconv.Itoa(o.Settings.clampedWeight())}
-		if !deletionCascades(o.Object) {
+		if !loss.DeletionCascades(o.Object.GroupVersionKind().GroupKind()) {
 			// Helm never patches a hook, and a Job cannot be patched. But a kind such as Namespace or PVC is neither
 			// recreated nor purged, because its content would be lost.
 			annotations["update-policy"] = "recreate"
@@ -151,7 +152,7 @@ const largestWeight = 16_000
 // usualSpan is the least weightSpan, so that the orders of a hook do not depend on other hooks with weights up to ±100.
 // A larger weight widens the span for the whole chart. If a later rendering omits that hook, all orders change, and
 // the upgrade hooks run once more.
-const usualSpan = 100
+const usualSpan = component.UsualHookSpan
 
 // clampedWeight returns the weight of a hook, limited to ±[largestWeight].
 func (s *Settings) clampedWeight() int { return min(max(s.weight, -largestWeight), largestWeight) }
@@ -179,7 +180,7 @@ func hookAnnotations(o Object, weightSpan int) map[string]string {
 		// An install hook runs once, but an upgrade hook runs at each upgrade.
 		annotations["reconcile-policy"] = "on-object-or-component-change"
 	}
-	if deletionCascades(o.Object) {
+	if loss.DeletionCascades(o.Object.GroupVersionKind().GroupKind()) {
 		return annotations
 	}
 
@@ -193,15 +194,6 @@ func hookAnnotations(o Object, weightSpan int) map[string]string {
 		}
 	}
 	return annotations
-}
-
-// deletionCascades reports whether the deletion of an object also deletes other objects or data.
-func deletionCascades(obj *unstructured.Unstructured) bool {
-	switch obj.GroupVersionKind().GroupKind().String() {
-	case "Namespace", "PersistentVolume", "PersistentVolumeClaim", crd.Kind.String(), "APIService.apiregistration.k8s.io":
-		return true
-	}
-	return false
 }
 
 // hasKeepPolicy reports whether an object has the annotation "helm.sh/resource-policy: keep".

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
 )
@@ -36,13 +37,6 @@ type Placement struct {
 	Manifests []object.Manifest
 	Hooks     []ForEvent
 	Notes     []string
-}
-
-// IsOrderOfCRDs reports whether an apply order is one that [Place] gives to the files of a chart's folder "crds".
-func IsOrderOfCRDs(order string) bool {
-	n, err := strconv.Atoi(order)
-	// Place gives them -2*weightSpan-2, and the span is at least the usual one.
-	return err == nil && n <= -2*usualSpan-2
 }
 
 // Place says when the objects of a chart are applied (helm-charts.md). It turns Helm's annotations into
@@ -154,7 +148,7 @@ func (s *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *obje
 		// A hook with config.kubernetes.io/depends-on joins a wave, instead of running alone.
 		InWave: obj.GetAnnotations()[component.DependsOnAnnotation] != "",
 		// hook-succeeded spares a kind such as Namespace or PVC, whose content would be lost.
-		Temporary: slices.Contains(s.deletePolicies, "hook-succeeded") && !deletionCascades(obj) && !ownPurge,
+		Temporary: slices.Contains(s.deletePolicies, "hook-succeeded") && !loss.DeletionCascades(obj.GroupVersionKind().GroupKind()) && !ownPurge,
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
 )
@@ -36,5 +37,5 @@ func Tests(objects []Object) []object.Manifest {
 // IsTest reports whether a live object is a test hook whose deletion deletes no other objects or data.
 func IsTest(live *unstructured.Unstructured) bool {
 	found := SettingsOf(live.Object)
-	return found != nil && found.On(Test) && !deletionCascades(live)
+	return found != nil && found.On(Test) && !loss.DeletionCascades(live.GroupVersionKind().GroupKind())
 }

@@ -1,4 +1,4 @@
-package preview
+package leave
 
 import (
 	"slices"
@@ -89,16 +89,15 @@ func TestWhichDataAnUpdateDeletes(t *testing.T) {
 			p.see(databaseKey, loss.DataOwner{PVCs: []loss.PVC{{Name: "orders-1"}}})
 			test.change(p)
 
-			d := describer{Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned}
-			_, staying, _ := d.removedKeys()
-			if diff := cmp.Diff(test.staying, staying); diff != "" {
+			fates := p.fates()
+			if diff := cmp.Diff(test.staying, sortedKeys(fates.Where((*Fate).Stays))); diff != "" {
 				t.Errorf("staying: %s", diff)
 			}
-			if diff := cmp.Diff(test.lost, p.Losses().Keys()); diff != "" {
+			if diff := cmp.Diff(test.lost, fates.Losses().Keys()); diff != "" {
 				t.Errorf("lost: %s", diff)
 			}
 
-			possible := PossibleLosses(p.Baseline.Prior, "").Keys()
+			possible := PossibleLosses(p.Baseline.Prior, p.Component).Keys()
 			for _, key := range test.lost {
 				if !slices.Contains(possible, key) {
 					t.Errorf("a plan with unknown manifests does not name %s", key)

@@ -1,4 +1,4 @@
-package preview
+package leave
 
 import (
 	"strings"
@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 func TestWhichMountedPVCsAPruneKeeps(t *testing.T) {
@@ -33,8 +32,8 @@ func TestWhichMountedPVCsAPruneKeeps(t *testing.T) {
 			test.change(p)
 		}
 
-		if why := p.StillUsed()[claimKey]; (why != nil) != test.stays {
-			t.Errorf("%s: the reason to keep the PVC is %v", name, why)
+		if fate := p.fates().ByKey()[claimKey]; (fate.Reason == Required) != test.stays {
+			t.Errorf("%s: the reason to keep the PVC is %q", name, fate.Why())
 		}
 	}
 }
@@ -46,7 +45,7 @@ func TestWhatAPruneKeepsForTheNextPod(t *testing.T) {
 	withPods := func(kind, pod string) string {
 		return `{"kind":"` + kind + `","spec":{"template":{"spec":{` + pod + `}}}}`
 	}
-	absent := func(p *pruning) { p.Desired.Rendered.Unwanted = []*component.Want{{Key: options}} }
+	absent := func(p *pruning) { p.Manifests.Unwanted = []*component.Want{{Key: options}} }
 	ofOthers := func(p *pruning) { p.item(options).OwnedByOthers = true }
 
 	const web = "Deployment.apps/n/web"
@@ -75,39 +74,8 @@ func TestWhatAPruneKeepsForTheNextPod(t *testing.T) {
 			test.change(p)
 		}
 
-		if why := p.StillUsed()[test.leaving]; (why != nil) != test.stays {
-			t.Errorf("%s: the reason to keep the object is %v", name, why)
-		}
-	}
-}
-
-func TestWhichUnknownFieldsCanKeepAnObject(t *testing.T) {
-	for field, want := range map[string]bool{
-		"/containers/0/envFrom/0/configMapRef/name":       true,
-		"/containers/0/env/0/valueFrom/secretKeyRef/name": true,
-		"/containers/0/envFrom/0/secretRef/optional":      true,
-		"/volumes/0/secret/secretName":                    true,
-		"/volumes/0/projected/sources/0/configMap/name":   true,
-		"/volumes/0/persistentVolumeClaim/claimName":      true,
-		"/imagePullSecrets/0/name":                        true,
-		"/serviceAccountName":                             true,
-		"/containers/0/image":                             false,
-		"/containers/0/env/0/name":                        false,
-	} {
-		p := newPruning(nil)
-		p.Component.Unresolved = []string{"NAME"}
-		p.render(setKey, "{}")
-		p.Desired.Rendered.Wants[0].Substituted = []object.Substituted{{Pointer: "/spec/template/spec" + field, Names: []string{"NAME"}}}
-		d := describer{Component: p.Component, Rendered: p.Desired.Rendered}
-		d.Planned.UnknownChange = map[string]bool{}
-
-		d.markUnknownIfNeededMayStay([]string{"Service/n/web"})
-		if d.Planned.UnknownChange[setKey] {
-			t.Errorf("%s: no pod needs a Service", field)
-		}
-		d.markUnknownIfNeededMayStay([]string{"ConfigMap/n/options"})
-		if got := d.Planned.UnknownChange[setKey]; got != want {
-			t.Errorf("%s: the change is unknown: %t", field, got)
+		if fate := p.fates().ByKey()[test.leaving]; (fate.Reason == Required) != test.stays {
+			t.Errorf("%s: the reason to keep the object is %q", name, fate.Why())
 		}
 	}
 }

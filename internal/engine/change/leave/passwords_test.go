@@ -1,111 +1,16 @@
-package preview
+package leave
 
 import (
-	"maps"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 )
-
-const (
-	passwordKey  = "Secret/n/login"
-	setKey       = "StatefulSet.apps/n/db"
-	claimKey     = "PersistentVolumeClaim/n/files"
-	heirKey      = "Secret/n/session"
-	setClaimsKey = "PersistentVolumeClaim/n/data-db-*"
-	databaseKey  = "Database.example.com/n/orders"
-
-	generatedText = "x7Kq2mW9zR4pL8vN"
-	withPassword  = `{"stringData":{"key":"` + generatedText + `"}}`
-
-	readsLogin   = `"containers":[{"envFrom":[{"secretRef":{"name":"login"}}]}]`
-	mountsClaim  = `{"spec":{` + readsLogin + `,"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"files"}}]}}`
-	setWithClaim = `{"apiVersion":"apps/v1","kind":"StatefulSet","spec":{"template":{"spec":{` + readsLogin +
-		`}},"volumeClaimTemplates":[{"metadata":{"name":"data"}}]}}`
-	deploymentWithClaim = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"template":` + mountsClaim + `}}`
-	cronJobWithClaim    = `{"apiVersion":"batch/v1","kind":"CronJob","spec":{"jobTemplate":{"spec":{"template":` + mountsClaim + `}}}}`
-)
-
-// pruning is the preview of an apply that removes objects.
-type pruning struct{ Preview }
-
-// newPruning removes two Secrets and some other objects from a component with a generated password.
-func newPruning(objects map[string]string) *pruning {
-	all := map[string]string{passwordKey: "{}", "Secret/n/unused": "{}"}
-	maps.Copy(all, objects)
-	rec := &record.Record{Generated: component.Generated{"a": {Function: "randAlphaNum", Value: []byte(`"` + generatedText + `"`)}}}
-	for key, text := range all {
-		id, _ := object.ParseID(key)
-		rec.Inventory = append(rec.Inventory, record.Item{Key: key, ID: id, Planned: text})
-	}
-
-	p := &pruning{}
-	p.Baseline.Record = rec
-	p.Baseline.Prior = &record.Prior{State: record.State{Objects: all}, Private: record.PrivateOf(rec, "")}
-	p.Desired.Rendered = &desired.Rendered{}
-	p.Planned.Objects = map[string]string{}
-	return p
-}
-
-func (p *pruning) item(key string) *record.PrivateItem {
-	items := p.Baseline.Prior.Private.Inventory
-	return &items[slices.IndexFunc(items, func(item record.PrivateItem) bool { return item.Key == key })]
-}
-
-func (p *pruning) render(key, text string) {
-	id, _ := object.ParseID(key)
-	content, _ := object.DecodeCanonical(text)
-	want := &component.Want{Key: key, ID: id, Object: &unstructured.Unstructured{Object: content}}
-	p.Desired.Rendered.Wants = append(p.Desired.Rendered.Wants, want)
-	p.Planned.Objects[key] = text
-}
-
-// annotate gives an object the annotation delete-policy, as last applied.
-func (p *pruning) annotate(key string, policy component.DeletePolicy) {
-	p.item(key).DeletePolicy = policy
-	p.item(key).DeleteExplicit = true
-}
-
-// deleting returns a change that gives objects the annotation delete-policy: delete.
-func deleting(keys ...string) func(*pruning) {
-	return func(p *pruning) {
-		for _, key := range keys {
-			p.annotate(key, component.DeleteDelete)
-		}
-	}
-}
-
-// see stores what the last refresh has found out about an object.
-func (p *pruning) see(key string, live loss.DataOwner) {
-	live.ID, _ = object.ParseID(key)
-	private := &p.Baseline.Prior.Private
-	if private.DataOwners == nil {
-		private.DataOwners = map[string]loss.Snapshot{}
-	}
-	private.DataOwners[key] = loss.Snapshot{DataOwner: live}
-}
-
-// passwords returns the sorted keys of the Secrets that stay for volumes.
-func (p *pruning) passwords() []string {
-	reasons := p.StillUsed()
-	maps.DeleteFunc(reasons, func(_ string, need *Need) bool { return need.Reason != leave.Password })
-	return slices.Sorted(maps.Keys(reasons))
-}
-
-// deleteWithSet gives the StatefulSet whenDeleted: Delete, and PVCs.
-func (p *pruning) deleteWithSet(pvcs ...loss.PVC) {
-	p.see(setKey, loss.DataOwner{Rules: loss.Rules{loss.WhenDeleted: loss.Delete}, PVCs: pvcs})
-}
 
 func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 	type objects = map[string]string
@@ -223,7 +128,7 @@ func TestWhichSecretsAPruneKeepsForVolumes(t *testing.T) {
 		"the Secret has its own delete policy": {set, deleting(passwordKey), false},
 		"that policy is a request to keep it":  {set, func(p *pruning) { p.annotate(passwordKey, component.DeleteOrphanOnDelete) }, true},
 		"it is marked as absent": {
-			set, func(p *pruning) { p.Desired.Rendered.Unwanted = []*component.Want{{Key: passwordKey}} }, false,
+			set, func(p *pruning) { p.Manifests.Unwanted = []*component.Want{{Key: passwordKey}} }, false,
 		},
 		"it no longer exists": {set, func(p *pruning) { delete(p.Baseline.Prior.Objects, passwordKey) }, false},
 		"it is still wanted":  {set, func(p *pruning) { p.render(passwordKey, "{}") }, false},
@@ -279,8 +184,8 @@ func TestWhichVolumesASecretRemembers(t *testing.T) {
 	remembers := func(p *pruning) {
 		p.Baseline.Record.Find(idOfKey(passwordKey)).PasswordOf = []object.ID{idOfKey(claimKey)}
 	}
-	generatesNothing := func(p *pruning) { p.Baseline.Record.Generated, p.Desired.Rendered.Generated = nil, nil }
-	losesRecord := func(p *pruning) { p.Baseline.Record, p.Desired.Rendered.Generated = nil, nil }
+	generatesNothing := func(p *pruning) { p.Baseline.Record.Generated, p.Manifests.Generated = nil, nil }
+	losesRecord := func(p *pruning) { p.Baseline.Record, p.Manifests.Generated = nil, nil }
 	isCreated := func(p *pruning) { p.Baseline.Record, p.Baseline.Prior = nil, nil }
 
 	for name, test := range map[string]struct {
@@ -304,7 +209,7 @@ func TestWhichVolumesASecretRemembers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newPruning(test.before)
-			p.Desired.Rendered.Generated = p.Baseline.Record.Generated
+			p.Manifests.Generated = p.Baseline.Record.Generated
 			p.render(passwordKey, withPassword)
 			for key, text := range test.after {
 				p.render(key, text)
@@ -314,7 +219,7 @@ func TestWhichVolumesASecretRemembers(t *testing.T) {
 			}
 
 			var got []string
-			for _, id := range p.PasswordOf(nil)[passwordKey] {
+			for _, id := range PasswordOf(p.Input, nil)[passwordKey] {
 				got = append(got, id.String())
 			}
 			if diff := cmp.Diff(test.want, got); diff != "" {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -79,14 +80,23 @@ func (d *decider) byPolicy(item record.Item) *Fate {
 	}
 
 	fate := ByPolicy(item, d.Occasion.removesComponent())
-	if fate.Reason == Policy && item.DeletePolicy == component.DeleteOrphan && item.DeleteExplicit {
+	if fate.Reason != Policy {
+		return fate
+	}
+
+	// Argo CD's option Prune gives an object this policy. A destroy would delete the object, so it stays the component's own.
+	isKeptOnlyInPrune := item.DeletePolicy == component.DeleteOrphanOnApply && !item.DeleteExplicit && !loss.IsDataOwner(item.ID.GroupKind())
+	if isKeptOnlyInPrune {
+		fate.Action = Spare
+	}
+	if isKeptOnlyInPrune || item.DeletePolicy == component.DeleteOrphan && item.DeleteExplicit {
 		fate.Reason, fate.For = originOfPolicy(item.ID, d.prior.Objects[item.Key])
 	}
 	return fate
 }
 
-// originOfPolicy returns why an object has the delete policy orphan. The provider turns the rules of Helm, Argo CD and Flux
-// into that policy. The user has never set it then, so the reason names the rule instead.
+// originOfPolicy returns why an object has a delete policy that keeps it. The provider turns the rules of Helm, Argo CD and Flux
+// into such a policy. The user has never set it then, so the reason names the rule instead.
 func originOfPolicy(id object.ID, stateJSON string) (_ Reason, mark string) {
 	content, _ := object.DecodeCanonical(stateJSON) // An object that was never applied has no text.
 	applied := &unstructured.Unstructured{Object: content}

@@ -92,3 +92,26 @@ func TestTheReasonToStayNamesTheMarkOfAnotherTool(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatThePruneOptionOfArgoCDKeeps(t *testing.T) {
+	const options = "ConfigMap/n/options"
+	for name, test := range map[string]struct {
+		key, mark          string
+		inPrune, inDestroy Action
+	}{
+		"a ConfigMap stays only in a prune": {options, "Prune=false", Spare, Delete},
+		"another mark counts in both":       {options, "Prune=false,Delete=false", Orphan, Orphan},
+		"a PVC stays in both":               {claimKey, "Prune=false", Orphan, Orphan},
+		"so does a StatefulSet":             {setKey, "Prune=false", Orphan, Orphan},
+		"so does a Namespace":               {namespaceKey, "Prune=false", Orphan, Orphan},
+		"so does a custom resource":         {databaseKey, "Prune=false", Orphan, Orphan},
+	} {
+		p := newPruning(map[string]string{test.key: `{"metadata":{"annotations":{"argocd.argoproj.io/sync-options":"` + test.mark + `"}}}`})
+		for occasion, want := range map[Occasion]Action{Prune: test.inPrune, DestroyPlan: test.inDestroy} {
+			p.Occasion = occasion
+			if fate := p.fates().ByKey()[test.key]; fate.Action != want || fate.Stays() && fate.Reason != KeepMark {
+				t.Errorf("%s: got the action %d, because %q", name, fate.Action, fate.Why())
+			}
+		}
+	}
+}

@@ -98,7 +98,7 @@
 //   - How are documents stored? store.go, secret_store.go, header.go, list.go, backup.go, blueprint.go.
 //   - Who may write? lease.go, process.go.
 //   - Who owns a live object, and which digest counts? ownership.go, applied_digest.go, stamp.go.
-//   - Is an object deleted or orphaned when it leaves? removal.go, keep_marks.go.
+//   - Which delete policy does an object have? delete_policy.go, keep_marks.go.
 //   - How is data of earlier versions read? format.go. See also component/owner_labels_former.go,
 //     manifest/desired/upgraded.go, live/refresh/autoscalers.go, plan/preview/upgraded.go and
 //     provider/component_upgrade.go.

@@ -26,7 +26,7 @@ func TestWhichManifestsWithAKeepMarkAreOrphaned(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			obj := &unstructured.Unstructured{}
-			obj.SetAnnotations(map[string]string{"argocd.argoproj.io/sync-options": "Prune=false", test.annotation: test.value})
+			obj.SetAnnotations(map[string]string{"argocd.argoproj.io/sync-options": "Delete=false", test.annotation: test.value})
 			policies, problems := component.PoliciesOf(obj, "p", component.Defaults{Delete: component.DeleteDelete})
 			want := &component.Want{Key: "ConfigMap/shop/a", Object: obj, Policies: policies}
 			if test.isHook {

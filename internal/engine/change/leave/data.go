@@ -5,18 +5,26 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// sparesDataOf reports whether the data of an object stays. An update deletes data only if the object has the annotation
-// delete-policy: delete, or leaves together with a Namespace that has it.
+// sparesDataOf reports whether the data of an object stays. The annotation delete-policy: delete on the object gives it up
+// in any case. Otherwise, a destroy deletes only the data that the component has created. An update deletes even that
+// only together with a Namespace which has the annotation.
 //
 // Only the last apply counts. A plan with unknown manifests could not name a loss that the same apply permits.
 func (d *decider) sparesDataOf(item record.Item) bool {
-	isUpdate := d.Occasion == Prune || d.Occasion == UnknownManifests
-	return isUpdate && !item.AsksForDeletion() && !d.disposedNamespaces().Has(item.ID.Namespace)
+	switch {
+	case item.AsksForDeletion(), d.Occasion == Resume, d.Occasion == Replace:
+		// The latter two have no snapshots, and no plan that could name a loss. Only the live objects tell what has data.
+		return false
+	case item.Adopted:
+		return true
+	}
+	return !d.Occasion.removesComponent() && !d.disposedNamespaces().Has(item.ID.Namespace)
 }
 
 // hasDataToKeep reports whether an object has to stay, so that its data does.
@@ -102,4 +110,26 @@ func PVCsLeftBy(prior *record.Prior, item record.Item, lost loss.NamedLosses) (p
 		}
 	}
 	return pvcs
+}
+
+// NotInherited returns the fates of the objects that a replaced component has, and that its successor lacks. former is the
+// private state of the replaced one.
+func NotInherited(former record.Private, successor []*component.Want) Fates {
+	inherited := sets.New[object.ID]()
+	for _, want := range successor {
+		inherited.Insert(want.ID)
+	}
+
+	prior := &record.Prior{Private: former}
+	in := Input{Occasion: Replace, Baseline: record.Baseline{Prior: prior}}
+	for _, item := range prior.Items() {
+		if inherited.Has(item.ID) {
+			continue
+		}
+		in.Leaving = append(in.Leaving, item)
+		if live := SnapshotOf(prior, item.Key, item.ID); live.HasData() {
+			in.Live.UnnamedData = append(in.Live.UnnamedData, item.ID)
+		}
+	}
+	return Decide(in)
 }

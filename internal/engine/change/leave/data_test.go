@@ -109,3 +109,44 @@ func TestWhichDataAnUpdateDeletes(t *testing.T) {
 		})
 	}
 }
+
+func TestWhichDataADestroyDeletes(t *testing.T) {
+	const ofSet, ofDatabase = "PersistentVolumeClaim/n/data-db-0", "PersistentVolumeClaim/n/orders-1"
+	type keys = []string
+	for name, test := range map[string]struct {
+		objects, adopted keys
+		policy           component.DeletePolicy
+		staying, lost    keys
+	}{
+		"what it has created": {objects: keys{claimKey, setKey, databaseKey}, lost: keys{ofSet, claimKey, ofDatabase}},
+		"nothing adopted":     {adopted: keys{claimKey, setKey, databaseKey}, staying: keys{databaseKey, claimKey}},
+		"unless it asks for that": {
+			adopted: keys{claimKey, setKey, databaseKey}, policy: component.DeleteDelete, lost: keys{ofSet, claimKey, ofDatabase},
+		},
+		"a request to outlive a prune is none": {adopted: keys{claimKey}, policy: component.DeleteOrphanOnApply, staying: keys{claimKey}},
+		"an own Namespace takes no adopted StatefulSet's PVC": {
+			objects: keys{namespaceKey}, adopted: keys{setKey}, lost: keys{namespaceKey},
+		},
+	} {
+		objects := map[string]string{}
+		for _, key := range slices.Concat(test.objects, test.adopted) {
+			objects[key] = "{}"
+		}
+		p := newPruning(objects)
+		p.Occasion = DestroyPlan
+		p.Live.HasNoPasswords = true
+		p.deleteWithSet(loss.PVC{Name: "data-db-0"})
+		p.see(databaseKey, loss.DataOwner{PVCs: []loss.PVC{{Name: "orders-1"}}})
+		for _, key := range test.adopted {
+			p.item(key).Adopted = true
+			if test.policy != "" {
+				p.annotate(key, test.policy)
+			}
+		}
+
+		fates := p.fates()
+		if diff := cmp.Diff([]keys{test.staying, test.lost}, []keys{sortedKeys(fates.Where((*Fate).Stays)), fates.Losses().Keys()}); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}

@@ -18,7 +18,7 @@ const (
 	Delete Action = iota
 	// DeleteWithoutPVCs deletes a StatefulSet, and leaves its PVCs even with whenDeleted: Delete.
 	DeleteWithoutPVCs
-	// Orphan leaves the object in the cluster, for good.
+	// Orphan leaves the object in the cluster, without an owner.
 	Orphan
 	// Spare leaves the object in the cluster, because its deletion would do harm. The component takes it back as its own
 	// if the manifests contain it again.

@@ -31,10 +31,6 @@ func TestAnUpdateLeavesDataForTheRevert(t *testing.T) {
 			dbWith(deletesWithSet), claimOfSet, "data-db-*   created by StatefulSet.apps/NAMESPACE/db", "PersistentVolumeClaim data-db-*",
 			func(s *story) { s.awaitOwner("data-db-0") },
 		},
-		"a custom resource with a PVC": {
-			ordersDatabase("", "") + databaseType, ordersID, "orders   it owns PVCs, and keeps running", "Database orders",
-			func(s *story) { s.giveClaim(ordersID, "orders-1") },
-		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

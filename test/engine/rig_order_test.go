@@ -63,7 +63,9 @@ func (r *rig) wantNoBrokenRule(rules *orderRules) {
 // orderRules has the rules that applies and deletions share.
 type orderRules struct {
 	operation
-	broken []string
+	// workloads are those before and after an apply. A saved record has only one version of each.
+	workloads []knownWorkload
+	broken    []string
 }
 
 // require notes a write that breaks a rule.
@@ -145,7 +147,7 @@ func isOfHelmRelease(rec *record.Record, w sentRequest) bool {
 
 // requireOwn checks that a write is for something that a record accounts for.
 func (o *orderRules) requireOwn(rec *record.Record, w sentRequest) {
-	if isOfHelmRelease(rec, w) {
+	if isOfHelmRelease(rec, w) || o.marksWhatWorkloadsUse(rec, w) {
 		return
 	}
 	if w.deletes() {
@@ -242,7 +244,9 @@ func newApplyRules(planned *plan.Plan) *applyRules {
 		leaving:         map[string]bool{},
 		hooks:           map[string]bool{},
 	}
+	a.workloads = workloadsOf(base.Inventory())
 	for _, change := range planned.Checked.Changes {
+		a.workloads = append(a.workloads, knownWorkload{change.ID, change.Object.Object})
 		a.keys = append(a.keys, change.Key)
 		a.changing[change.Key] = slices.Contains([]decide.Action{decide.Create, decide.Adopt, decide.Update, decide.Recreate}, change.Action())
 		a.hooks[change.Key] = change.Hook != nil || change.HookStep.Rerun
@@ -392,7 +396,8 @@ func (a *applyRules) isOutsideOfWaves(rec *record.Record, item *record.Item, w s
 	// The recreation of a StatefulSet that a killed run has begun is finished before the prune.
 	resumes := a.leaving[item.Key] && len(rec.PendingRecreations) > 0
 	// Replicas are set again after the prune of their autoscaler.
-	return a.hooks[item.Key] || isPurge || labelsForTakeover || labelsAfterHook || resumes || w.onlyScales()
+	return a.hooks[item.Key] || isPurge || labelsForTakeover || labelsAfterHook || resumes || w.onlyScales() ||
+		a.marksWhatWorkloadsUse(rec, w)
 }
 
 // requireFinishedWave checks that the last save before a write has the objects of the previous wave as ready.

@@ -278,5 +278,5 @@ var (
 	// randomFunction matches the functions of templates whose result can be a password.
 	randomFunction = regexp.MustCompile(`^(rand|uuid)`)
 	// markOfTool matches the labels and annotations in which the provider, kubectl and Kubernetes keep their books.
-	markOfTool = regexp.MustCompile(`/(owner-id|digest|adopted|password-of|last-applied-configuration)$|^deployment\.kubernetes\.io/revision$`)
+	markOfTool = regexp.MustCompile(`/(owner-id|digest|adopted|password-of|left-by|last-applied-configuration)$|^deployment\.kubernetes\.io/revision$`)
 )

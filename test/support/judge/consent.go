@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 // Consent is what the user has agreed to before an apply. The zero value is an update that names no object.
@@ -194,5 +196,21 @@ func (c componentChange) mayAdoptUnseen(id ID, object States) bool {
 	isAgreed := strings.EqualFold(c.after.AdoptionPolicy, "Always") || strings.EqualFold(mark(object.After, adoptionPolicyMark), "always")
 	// Terraform repeats the plan of a replacement only after the deletion, when a stop would be an outage.
 	isReplacement := c.ends && c.begins
-	return isOwn || (isAgreed || isReplacement) && c.after.isOwner(componentOf(object.After))
+	// The label of an orphan has the hash of the component that takes it back.
+	leftBy := hashIn(object.Before, leftByMark)
+	takesBack := leftBy != "" && leftBy == hashIn(object.After, ownerMark)
+	return isOwn || (isAgreed || isReplacement || takesBack) && c.after.isOwner(componentOf(object.After))
+}
+
+// hashIn returns the value of one of the provider's labels, whatever its prefix.
+func hashIn(object *unstructured.Unstructured, name string) string {
+	if object == nil {
+		return ""
+	}
+	for key, value := range object.GetLabels() {
+		if strings.HasSuffix(key, "/"+name) {
+			return value
+		}
+	}
+	return ""
 }

@@ -245,6 +245,7 @@ var (
 // The provider's annotations, without their prefix, and its own objects.
 const (
 	ownerMark   = "owner-id"
+	leftByMark  = "left-by"
 	stoppedMark = "stopped"
 	purgeMark   = "purge-order"
 )

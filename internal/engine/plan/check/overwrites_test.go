@@ -67,6 +67,12 @@ func TestWhichChangesNeedANamedOverwrite(t *testing.T) {
 	leftBy := func(owner component.Owner) testchange.Trait {
 		return testchange.Live(former, testinput.Annotation(adopterLabels.DisownedAnnotation(owner)))
 	}
+	// The component has set the label at noon. Another manager has written at the given hour.
+	labelled := func(hash, hour, subresource string) testchange.Trait {
+		return testchange.Live(former, testinput.Label(adopterLabels.LeftBy(), hash), `metadata: {managedFields: [
+  {manager: ours, time: '2026-01-02T12:00:00Z', fieldsV1: {'f:metadata': {'f:labels': {'f:example.com/left-by': {}}}}},
+  {manager: other, time: '2026-01-02T`+hour+`:00:00Z', subresource: '`+subresource+`'}]}`)
+	}
 	terminating := testchange.Live(former, "metadata: {deletionTimestamp: '2026-01-02T12:00:00Z'}")
 	plain := func(*decide.Change) {}
 	always := func(c *decide.Change) { c.Policies.Adoption = component.AdoptAlways }
@@ -88,6 +94,10 @@ func TestWhichChangesNeedANamedOverwrite(t *testing.T) {
 		"an object of the component":          {decide.Update, plain, changed, decide.NoOverwrite},
 		"the user has agreed with Always":     {decide.Adopt, always, nil, decide.NoOverwrite},
 		"data that this component left":       {decide.Adopt, leftBy(adopter), changed, decide.NoOverwrite},
+		"an orphan of this component":         {decide.Adopt, labelled("web", "11", ""), changed, decide.NoOverwrite},
+		"an orphan with a newer status":       {decide.Adopt, labelled("web", "13", "status"), changed, decide.NoOverwrite},
+		"an orphan that Helm has taken over":  {decide.Adopt, labelled("web", "13", ""), changed, decide.Overwrites},
+		"an orphan of another component":      {decide.Adopt, labelled("db", "11", ""), changed, decide.Overwrites},
 		"data of the replaced component":      {decide.Adopt, inherited, changed, decide.NoOverwrite},
 		"an object of the imported release":   {decide.Adopt, ofRelease, changed, decide.NoOverwrite},
 		"an object that only gets the labels": {decide.Adopt, testchange.Once, nil, decide.NoOverwrite},

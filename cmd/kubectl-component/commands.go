@@ -52,7 +52,7 @@ func (c *commands) list() *cobra.Command {
 	command := &cobra.Command{
 		Use:     "list",
 		Aliases: []string{"ls"},
-		Short:   "List components with their state and health",
+		Short:   "List components with their state and health, and what destroyed ones have left",
 		Args:    cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
 			if err := c.connect(); err != nil {

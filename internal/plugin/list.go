@@ -45,15 +45,30 @@ func summaryOf(rec *record.Record, report *health.Report) summary {
 	return s
 }
 
-// List prints the components of the namespace or, if that is empty, of the cluster.
+// List prints the components of the namespace or, if that is empty, of the cluster. The text also has what destroyed
+// components have left. JSON does not, because scripts take each of its entries for a component.
 func (p *Plugin) List(ctx context.Context) error {
-	all, err := p.summaries(ctx)
-	switch {
-	case err != nil:
+	records, err := record.List(ctx, p.Access.ProviderCluster(), p.Namespace)
+	if err != nil {
+		return p.Access.ConnectionError(err)
+	}
+
+	all, err := p.summaries(ctx, records)
+	if err != nil {
 		return err
-	case p.JSON:
+	}
+	if p.JSON {
 		return p.printJSON(all, "  ")
-	case len(all) == 0 && p.Namespace != "":
+	}
+	if err := p.printSummaries(all); err != nil {
+		return err
+	}
+	p.printLeft(ctx, records)
+	return nil
+}
+
+func (p *Plugin) printSummaries(all []summary) error {
+	if len(all) == 0 && p.Namespace != "" {
 		p.print("Namespace " + p.Namespace + " has no components. To list those of all namespaces, add -A.")
 		return nil
 	}
@@ -73,12 +88,7 @@ func (p *Plugin) List(ctx context.Context) error {
 }
 
 // summaries returns a summary for each component, in the order of the records.
-func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
-	records, err := record.List(ctx, p.Access.ProviderCluster(), p.Namespace)
-	if err != nil {
-		return nil, p.Access.ConnectionError(err)
-	}
-
+func (p *Plugin) summaries(ctx context.Context, records []*record.Record) ([]summary, error) {
 	// A record has the settings of the provider that wrote it, such as ready_when, which decide about health.
 	// The live objects are read once for all components with the same settings.
 	bySettings := map[string][]*record.Record{}

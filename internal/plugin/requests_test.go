@@ -126,7 +126,8 @@ func TestListNeedsAFixedNumberOfRequests(t *testing.T) {
 		return count.Load()
 	}
 	// Pods, their owners and events are only read while the controller has not seen a new Deployment.
-	const fixed, aboutPods = 3, 4
+	// Six of the fixed requests look for what destroyed components have left.
+	const fixed, aboutPods = 9, 4
 	for _, got := range []int64{requestsWith(18, 6), requestsWith(200, 14)} {
 		if got < fixed || got > fixed+aboutPods {
 			t.Errorf("%d requests, want %d to %d", got, fixed, fixed+aboutPods)

@@ -32,6 +32,7 @@
 //   - Which work of a hook stays, and is no drift? hook_work.go, replaced_crds.go, edits.go.
 //   - When does a workload get its replicas if its autoscaler is removed? autoscalers.go.
 //   - What does the prune postpone, delete in addition, or part from its owner? needed.go, unwanted.go, owners.go.
+//   - What does the prune need to label what stays? left.go.
 //   - How does an apply end? finish.go, result.go, not_ready.go, grant.go.
 //   - What else does a deletion do? delete_hooks.go, deletion_data.go, deletion_passwords.go.
 package apply

@@ -7,7 +7,7 @@
 // Begin with notice.go. warnings.go has the order in which the warnings are printed.
 //
 //   - What is deleted, and what stays? removals.go, losses.go, keep_data.go, taken_along.go, orphaned_crds.go,
-//     deleted_owners.go.
+//     deleted_owners.go, left.go.
 //   - What is adopted or taken over? adoption.go, helm_takeover.go, helm_rollouts.go, resumption.go.
 //   - Can Flux or Argo CD still delete an object? former_tools.go.
 //   - When does an annotation of Helm, Argo CD or Flux matter? gitops.go, gitops_order.go.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/internal/threat"
 )
@@ -28,7 +29,15 @@ type Notice struct {
 	group string
 	// advice ends the warning, once for all notices that have it, even if the warning does not list their objects.
 	advice string
+	// left is the object, if it gets the label of its former owner. selector finds it then; see [WithSelector].
+	left     object.ID
+	selector string
+	// template stands for the object and other PVCs of a StatefulSet, with a name such as "data-db-*".
+	template string
 }
+
+// onlyAddsToCommand reports whether another notice of the same topic has the line about the object.
+func (n Notice) onlyAddsToCommand() bool { return len(n.lines) == 0 }
 
 // fieldIndent begins the lines below the one that names an object.
 const fieldIndent = "     "
@@ -132,7 +141,7 @@ func (t *topic) body(notices []Notice) []string {
 	if t.closing != "" {
 		lines = append(lines, strings.ReplaceAll(t.closing, "PREFIX", notices[0].prefix))
 	}
-	return lines
+	return append(lines, selectorLines(notices)...)
 }
 
 // titleOf returns the title of a warning with n notices.

@@ -37,6 +37,9 @@ func orphanedObjects(removals leave.Fates, reasons map[string]string) (notices [
 			if removal.Action == leave.Spare {
 				n.advice = cleanUpAdvice
 			}
+			if removal.IsLeft() {
+				n.left = removal.Item.ID
+			}
 			notices = append(notices, n)
 		}
 	}

@@ -28,7 +28,7 @@ func TestAnUpdateLeavesDataForTheRevert(t *testing.T) {
 			databaseType, "CustomResourceDefinition.apiextensions.k8s.io/databases.GROUP", "databases.GROUP   it may contain data", "CRD databases.GROUP", nil,
 		},
 		"a StatefulSet that would take its PVC along": {
-			dbWith(deletesWithSet), claimOfSet, "data-db-*   created by StatefulSet.apps/NAMESPACE/db", "PersistentVolumeClaim data-db-*",
+			dbWith(deletesWithSet), claimOfSet, "data-db-0   created by StatefulSet.apps/NAMESPACE/db", "PersistentVolumeClaim data-db-*",
 			func(s *story) { s.awaitOwner("data-db-0") },
 		},
 	} {

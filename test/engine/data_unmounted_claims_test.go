@@ -157,7 +157,7 @@ func TestAPlanNamesAnUnmountedClaimOnce(t *testing.T) {
 	s.mustApply()
 	s.write(settings)
 	s.compare("data-db-0", s.unmountedClaims())
-	s.wantSays(s.planWarnings(), "will stay", "data-db-*")
+	s.wantSays(s.planWarnings(), "will stay", "data-db-0")
 }
 
 func TestDeletedDataComesBeforeHarmlessWarnings(t *testing.T) {

@@ -332,6 +332,10 @@ func TestValuesChangeOnlyInNamedObjects(t *testing.T) {
 	adoption := func(before, after string) fates {
 		return write("metadata: {annotations: {"+before+"}}, data: {k: theirs}", ours(after)+", data: {k: v}")
 	}
+	orphanOf := func(hash string) fates {
+		return write("metadata: {labels: {x/left-by: "+hash+"}}, data: {k: theirs}",
+			"metadata: {labels: {x/owner-id: web}, annotations: {OURS}}, data: {k: v}")
+	}
 	blind := func(after string) string { return updatingWeb("", after) + ", " + unknownPlan }
 	silent := updatingWeb(created, created)
 	growing := fates{
@@ -369,6 +373,8 @@ func TestValuesChangeOnlyInNamedObjects(t *testing.T) {
 		"the component adopts always":     {plan: blind("adoption_policy: Always"), objects: adoption("", "")},
 		"the object is adopted always":    {objects: adoption("", "x/adoption-policy: always")},
 		"the component has left it":       {objects: adoption("x/owner-id: released by x/1234/shop/web", "")},
+		"its label says so":               {objects: orphanOf("web")},
+		"its label names another":         {objects: orphanOf("old"), broken: unnamed},
 		"another component has left it":   {objects: adoption("x/owner-id: released by x/1234/shop/old", ""), broken: unnamed},
 		"it is of the component's chart":  {objects: adoption("meta.helm.sh/release-name: web", "meta.helm.sh/release-name: web")},
 		"it is of another release":        {objects: adoption("meta.helm.sh/release-name: a", "meta.helm.sh/release-name: a"), broken: unnamed},

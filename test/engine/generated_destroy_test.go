@@ -151,7 +151,7 @@ func TestAPasswordLeavesFirstInADestroy(t *testing.T) {
 	s.mustApply()
 
 	isSafe := false
-	s.wire.onceBefore(writesTo("statefulsets/db"), func() { isSafe = len(s.mustLive("Secret/login").GetLabels()) == 0 })
+	s.wire.onceBefore(writesTo("statefulsets/db"), func() { isSafe = s.mustLive("Secret/login").GetLabels()[ownerLabel] == "" })
 	s.mustDestroy()
 	s.compare(true, isSafe)
 }

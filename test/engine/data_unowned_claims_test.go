@@ -21,7 +21,7 @@ func TestOnlyAPolicyKeepsACustomResourceWhoseClaimsDoNotNameIt(t *testing.T) {
 			r.create(claimNamed("orders-1"))
 			before := r.mustLive(ordersID).GetUID()
 
-			s.deleteUnplanned()
+			s.deleteForSuccessor("renamed")
 			s.component.Name = "renamed"
 			s.mustApply()
 			r.compare(c.stays, r.mustLive(ordersID).GetUID() == before)

@@ -175,10 +175,7 @@ func TestAReplacementLeavesDataToItsSuccessor(t *testing.T) {
 	former, successor := s.ownerNamed("c"), s.ownerNamed("next")
 
 	next := s.story("next", settings)
-	warnings, err := s.runDeletion(t.Context(),
-		engine.Deletion{Identity: s.identity(), Planned: new(next.identity()), Prior: *s.prior, Timeout: patience})
-	s.must(err)
-	s.wantSays(text(warnings), "left-by="+successor.Hash)
+	s.wantSays(s.deleteForSuccessor("next"), "left-by="+successor.Hash)
 	s.wantLeftBy(successor, dataClaim, leftPVC)
 	for _, id := range []string{dataClaim, leftPVC} {
 		s.compare("released by "+former.ID+" for "+successor.ID, s.mustLive(id).GetAnnotations()["terraform-provider-component/owner-id"])

@@ -21,7 +21,7 @@ func TestTheAdvisedTargetNameKeepsVolumeAndPassword(t *testing.T) {
 	said := text(notice.ReplacedMounts(s.identity(), *s.prior, "c", nil))
 	s.wantOmits(said, "existingClaim")
 
-	s.deleteUnplanned()
+	s.deleteForSuccessor("renamed")
 	s.component.Name = "renamed"
 	s.component.TargetName = s.advised(said, `target_name = "(\w+)"`)
 	s.mustApply()

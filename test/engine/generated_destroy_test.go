@@ -151,7 +151,7 @@ func TestAPasswordLeavesFirstInADestroy(t *testing.T) {
 	s.mustApply()
 
 	isSafe := false
-	s.wire.onceBefore(writesTo("statefulsets/db"), func() { isSafe = s.mustLive("Secret/login").GetLabels()[ownerLabel] == "" })
+	s.wire.onceBefore(writesTo("statefulsets/db"), func() { isSafe = s.isUnowned("Secret/login") })
 	s.mustDestroy()
 	s.compare(true, isSafe)
 }

@@ -97,7 +97,7 @@ func TestAKeptPasswordLeavesFirstAndOutlastsADestroy(t *testing.T) {
 	s.template(settings)
 	// Despite its delete-order, the Secret must be safe if the prune fails after the StatefulSet is gone.
 	isSafe := false
-	s.wire.onceBefore(writesTo("statefulsets/db"), func() { isSafe = s.mustLive("Secret/login").GetLabels()[ownerLabel] == "" })
+	s.wire.onceBefore(writesTo("statefulsets/db"), func() { isSafe = s.isUnowned("Secret/login") })
 	s.mustApply()
 	s.compare(true, isSafe)
 	s.mustDestroy()

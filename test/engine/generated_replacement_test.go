@@ -81,7 +81,7 @@ func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
 			s.compare(false, first.Preview.Planned.KnowsNames())
 
 			s.component.Name = "c"
-			s.deleteUnplanned()
+			s.deleteForSuccessor(newName)
 			s.component.Name = newName
 			s.nextProcess()
 			s.wantConsistent(first, s.mustPlan())

@@ -68,3 +68,9 @@ func (o *orderRules) marksWhatWorkloadsUse(rec *record.Record, w sentRequest) bo
 	uses := func(k knownWorkload) bool { return k.uses(w) }
 	return w.onlyMarksAsLeft() && slices.ContainsFunc(slices.Concat(o.workloads, workloadsOf(rec.Inventory)), uses)
 }
+
+// isUnowned reports whether an object lacks the label of an owner. It may have that of a former one.
+func (r *rig) isUnowned(id string) bool {
+	r.Helper()
+	return r.mustLive(id).GetLabels()["terraform-provider-component/owner-id"] == ""
+}

@@ -138,6 +138,9 @@ func TestDataThatIsNewerThanThePlanOfADestroyKeepsItsPassword(t *testing.T) {
 	request := engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience}
 	s.giveClaim(ordersID, "orders-1")
 
+	_, err := s.runDeletion(t.Context(), request)
+	s.wantError(err, "the plan has not named its data")
+	s.decideAsAdvised(err, "annotate")
 	warnings, err := s.runDeletion(t.Context(), request)
 	s.must(err)
 	s.wantSays(text(warnings), "Secret/NAMESPACE/login   may contain a generated password")

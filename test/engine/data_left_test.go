@@ -187,12 +187,14 @@ func TestTheAnnotationOfANamespaceCoversItsPVCs(t *testing.T) {
 	s.mustApply()
 	s.wantReleased(first)
 
+	s.create(claimNamed("theirs" + inOwn))
 	s.write(settings)
 	_, err := s.apply()
-	s.wantError(err, "1 object in it: PersistentVolumeClaim/first", "delete these objects first", "Nothing was deleted")
-	s.remove(first)
+	s.wantError(err, "1 object in it: PersistentVolumeClaim/theirs", "delete these objects first", "Nothing was deleted")
+	s.remove("PersistentVolumeClaim/NAMESPACE-own/theirs")
 
-	s.wantSays(titled(s.mustPlan().Checked.Warnings, "deleted with their data"), ownNamespaceID, second)
+	s.wantSays(titled(s.mustPlan().Checked.Warnings, "deleted with their data"),
+		ownNamespaceID, "including PersistentVolumeClaim/first", second)
 	s.mustApply()
 	s.compare(true, s.live(ownNamespaceID) == nil)
 	s.wantReleased(uploadsID)

@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 )
 
@@ -15,8 +16,9 @@ func deletedNamespace(name string) string {
 	return "{apiVersion: v1, kind: Namespace, metadata: {name: " + name + ", annotations: {terraform-provider-component/delete-policy: delete}}}\n---\n"
 }
 
-// destroyNamespace ends a history. A further component adopts the Namespace, and is destroyed. A PVC must block that.
-// Once the user has deleted all PVCs and some other objects, nothing that the history has left behind may block it.
+// destroyNamespace ends a history. A further component adopts the Namespace, and is destroyed. A PVC must block that,
+// unless a component has created and left it. Once the user has deleted all PVCs and some other objects, nothing that
+// the history has left behind may block it.
 func (r *rig) destroyNamespace(name string, givenUp ...string) {
 	r.Helper()
 	fresh := &rig{T: r.T, wire: &wire{}, others: r.others, kubeconfig: r.kubeconfig, namespace: name}
@@ -27,7 +29,10 @@ func (r *rig) destroyNamespace(name string, givenUp ...string) {
 	claims, err := r.others.List(r.Context(), cluster.PVCType, name, "")
 	r.must(err)
 	lasts := func(claim unstructured.Unstructured) bool {
-		return claim.GetDeletionTimestamp() == nil && len(claim.GetOwnerReferences()) == 0
+		labels := fresh.engine.Access().OwnerLabels()
+		isDisposable := labels.IsDisowned(&claim) && !labels.IsAdopted(&claim) &&
+			!component.DeletePolicyOf(claim.GetAnnotations(), labels.Prefix).Orphans(true)
+		return claim.GetDeletionTimestamp() == nil && len(claim.GetOwnerReferences()) == 0 && !isDisposable
 	}
 	if slices.ContainsFunc(claims, lasts) {
 		platform.wantError(platform.destroy(), "still in use")

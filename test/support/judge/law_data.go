@@ -81,12 +81,13 @@ func (h *hearing) mayTakeAlong(id ID, claim States) bool {
 	if namespace.survives() || !h.mayDelete(namespaceID, namespace) {
 		return false
 	}
-	// The annotation of a Namespace does not cover the PVCs of others.
+	// The annotation of a Namespace covers the PVCs of its component, and those that any component has created and left.
 	sharesComponent := func(other holder) bool {
 		return componentOf(other.Before) != "" && componentOf(other.Before) == componentOf(namespace.Before)
 	}
 	isOwn := slices.ContainsFunc(append(holders, holder{id, claim}), sharesComponent)
-	if isOwn || h.SkipsSafeguards || h.ends(namespaceID, namespace) {
+	isLeft := strings.HasPrefix(mark(claim.Before, ownerMark), "released by ") && mark(claim.Before, "adopted") == ""
+	if isOwn || isLeft || h.SkipsSafeguards || h.ends(namespaceID, namespace) {
 		return true
 	}
 

@@ -224,6 +224,17 @@ func TestNoUpdateDestroysData(t *testing.T) {
 			objects: fates{claimKey: collected(boundSpec), "Namespace/shop": removed(ours(asksToDelete))},
 			broken:  lost,
 		},
+		"it covers one that another component has left": {objects: fates{
+			claimKey:         collected(boundSpec + ", metadata: {annotations: {x/owner-id: released by x/1234/shop/db}}"),
+			"Namespace/shop": removed(ours(asksToDelete)),
+		}},
+		"unless that one was adopted": {
+			objects: fates{
+				claimKey:         collected(boundSpec + ", metadata: {annotations: {x/owner-id: released by x/1234/shop/db, x/adopted: 'true'}}"),
+				"Namespace/shop": removed(ours(asksToDelete)),
+			},
+			broken: lost,
+		},
 		"an interrupted prune has deleted its StatefulSet": {objects: fates{
 			claimKey:                    collected(boundSpec),
 			"Namespace/shop":            removed(ours(asksToDelete)),

@@ -194,7 +194,7 @@ var (
 	titleDataMayGo = regexp.MustCompile(`may be deleted with \w+ data$`)
 	titlePrunes    = regexp.MustCompile(`^The existing component .* will be taken over$|will be resumed$`)
 	titleResumes   = regexp.MustCompile(`will be resumed$`)
-	titleStays     = regexp.MustCompile(`will stay in the cluster$|no longer belongs? to component|will restore \d+ patched`)
+	titleStays     = regexp.MustCompile(`will stay in the cluster$|as long as its namespace$|no longer belongs? to component|will restore \d+ patched`)
 	// titleDataAtRisk is for all warnings that allow an apply to delete data.
 	titleDataAtRisk = regexp.MustCompile(`be deleted with \w+ data$|may lose data$`)
 	// These are about a whole component.

@@ -20,8 +20,8 @@ import (
 // be a kind from additional_managed_types, whose ID has no name.
 type cascadeRoot struct {
 	id object.ID
-	// stays means that the root is not deleted, and may belong to others. Its instances are read because they
-	// may lose their operator.
+	// stays means that the root is not deleted, and may belong to others. Its occupants are read because they
+	// may lose what they need, such as their operator.
 	stays bool
 }
 
@@ -176,10 +176,6 @@ func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Ty
 		}
 	}
 
-	crdType, err := s.ProviderCluster().Catalog.AnyTypeFor(ctx, crd.Kind.WithVersion("v1"))
-	if err != nil {
-		return nil, s.ConnectionError(err)
-	}
 	liveCRD, err := s.Get(ctx, crdType, root.id)
 	if err != nil || liveCRD == nil {
 		return nil, err // A CRD that is gone has no instances.

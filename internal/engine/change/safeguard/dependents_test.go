@@ -1,42 +1,66 @@
 package safeguard
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
-	"github.com/kubewave/terraform-provider-component/internal/testchange"
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
-func TestWhichCRDsMayLoseTheirOperator(t *testing.T) {
-	kept := orphaningOf(databaseCRD, record.Traits{})
-	rendered := testchange.Of(decide.Keep, databaseCRD)
+func TestWhichOccupantsOfAKeptRootRefuseARun(t *testing.T) {
+	const (
+		theirs     = "Db.x.io/n/theirs by:kubectl"
+		finalizer  = " finalizer:x.io/clean-up"
+		orphaned   = " annotation:example.com/delete-policy=orphan"
+		deployment = "Deployment.apps/n/app by:kubectl"
+	)
+	ours, leftByUs := " label:example.com/owner-id="+sceneOwner.Hash, " label:example.com/left-by="+sceneOwner.Hash
+
 	for name, c := range map[string]struct {
-		removals removalList
-		changes  changeList
-		want     bool
+		in       cascadeRoot
+		protects protection
+		scene    string
+		want     string
 	}{
-		"a destroy deletes the operator, and keeps the CRD": {removals: removalList{deletionOf(operator), kept}, want: true},
-		"it keeps the operator, too":                        {removals: removalList{orphaningOf(operator, record.Traits{}), kept}},
-		"it deletes only a Job":                             {removals: removalList{deletionOf("Job.batch/infra/setup"), kept}},
-		"it deletes the CRD, too":                           {removals: removalList{deletionOf(operator), deletionOf(databaseCRD)}},
-		"it has only patched the CRD": {
-			removals: removalList{deletionOf(operator), orphaningOf(databaseCRD, record.Traits{IsPatch: true})},
-		},
-		"an update removes the last workload": {removalList{deletionOf(operator)}, changeList{rendered}, true},
-		"an update renames the operator": {
-			removals: removalList{deletionOf(operator)},
-			changes:  changeList{rendered, testchange.Of(decide.Create, operator+"-v2")},
-		},
+		"a tenant's workload":               {inNamespace, protectsAll, deployment, "unasked"},
+		"a tenant's PVC":                    {inNamespace, protectsAll, pvc + " by:kubectl", ""},
+		"a tenant's Secret":                 {inNamespace, protectsAll, "Secret/n/a by:kubectl", ""},
+		"a tenant's role":                   {inNamespace, protectsAll, "Role.rbac.authorization.k8s.io/n/a by:kubectl", ""},
+		"a workload of the component":       {inNamespace, protectsAll, deployment + ours, ""},
+		"one that it has left":              {inNamespace, protectsAll, deployment + leftByUs, ""},
+		"one that an earlier release has":   {inNamespace, protectsAll, deployment + orphaned, ""},
+		"one that another component has":    {inNamespace, protectsAll, deployment + " label:example.com/left-by=x", "unasked"},
+		"an instance of others":             {inCRD, protectsAll, theirs, "unasked"},
+		"one that is being finalized":       {inCRD, protectsAll, theirs + " terminating" + finalizer, "unasked"},
+		"one with the delete policy orphan": {inCRD, protectsAll, theirs + orphaned + finalizer, "unasked"},
+		"one whose CRD stays on request":    {inCRD, protectsOwnFinalizers, theirs + finalizer, ""},
+		"one that the component deletes":    {inCRD, protectsAll, "Db.x.io/n/a own" + finalizer, ""},
+		"one that it orphans":               {inCRD, protectsAll, "Db.x.io/n/leaving" + ours, ""},
+		"an orphan with a finalizer":        {inCRD, protectsOwnFinalizers, "Db.x.io/n/leaving" + ours + finalizer, "undeletable"},
+		"an earlier orphan with one":        {inCRD, protectsOwnFinalizers, theirs + leftByUs + finalizer, "undeletable"},
+		"a finalizer of Kubernetes":         {inCRD, protectsOwnFinalizers, theirs + leftByUs + " finalizer:foregroundDeletion", ""},
+		"an orphan whose CRD is of others":  {inCRD, protectsNothing, theirs + leftByUs + finalizer, ""},
+		"an instance that moves away":       {inCRD, protectsOwnFinalizers, "Db.x.io/n/moving" + ours + finalizer, ""},
+		"an additional managed type":        {inCRD, protectsAll, "Managed.x.io/n/a by:kubectl", ""},
 	} {
-		if got := offlineSafeguard().abandonedCRDs(c.removals, c.changes); (len(got) > 0) != c.want {
-			t.Errorf("%s: got %v", name, got)
+		g, r, o := readScene(t, c.scene)
+		g.managedTypes = component.ParseTypePatterns([]string{"Managed.x.io"})
+		results := r.results([]cascadeRoot{c.in}, map[cascadeRoot][]*occupant{c.in: {o}})
+		removals := removalList{orphaningOf("Db.x.io/n/leaving", record.Traits{}), keptFor(leave.Moved, "Db.x.io/n/moving")}
+
+		var got string
+		for _, found := range g.strandedIn([]keptRoot{{id: c.in.id, protects: c.protects}}, results, removals) {
+			got = strings.Repeat("unasked", len(found.unasked)) + strings.Repeat("undeletable", len(found.undeletable))
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
 }

@@ -5,6 +5,10 @@
 // The objects that a root would take along are its occupants. Those of a type are also called its instances.
 // rule.go says what a root may take along, and terminating.go whether a refusal waits for finalizers.
 //
+// A root that stays keeps its safeguard. kept_roots.go says what its occupants depend on, and dependents.go which of
+// them refuse a run. disposable.go is about a Namespace with the delete policy delete, which takes along what
+// components have left in it. The refresh finds its PVCs, in live/refresh/disposable.go.
+//
 // # When the checks run
 //
 // An apply checks before its first deletion. The last check follows right before the deletion of each root.

@@ -43,6 +43,14 @@ func orphaningOf(id string, traits record.Traits) *leave.Fate {
 	return removal
 }
 
+// keptFor returns the removal of an object that stays for a reason.
+func keptFor(reason leave.Reason, id string) *leave.Fate {
+	removal := deletionOf(id)
+	removal.Keep(reason, "")
+	removal.Item.Adopted = reason == leave.Adopted
+	return removal
+}
+
 func occupantNamed(id string) *occupant {
 	parsed := testinput.ID(id)
 	return &occupant{id: parsed, ObjectMeta: metav1.ObjectMeta{Namespace: parsed.Namespace, Name: parsed.Name}}

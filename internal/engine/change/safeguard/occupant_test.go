@@ -82,3 +82,28 @@ func TestWhichKeptSecretsGoWithTheirNamespace(t *testing.T) {
 		})
 	}
 }
+
+func TestWhatAPruneHasLeftForArgoCD(t *testing.T) {
+	const options = " annotation:argocd.argoproj.io/sync-options="
+	const left = " released:c" + options + "Prune=false"
+	for name, c := range map[string]struct {
+		scene string
+		want  outcome
+	}{
+		"a ConfigMap":                    {"ConfigMap/n/a" + left, namedLoss},
+		"a Service":                      {"Service/n/a" + left, namedLoss},
+		"a PVC":                          {pvc + left, blocks},
+		"a StatefulSet":                  {"StatefulSet.apps/n/a" + left, blocks},
+		"a custom resource":              {"Db.x.io/n/a" + left, blocks},
+		"it also has Delete=false":       {"ConfigMap/n/a" + left + ",Delete=false", blocks},
+		"it also has a delete policy":    {"Service/n/a" + left + " annotation:example.com/delete-policy=orphan", blocks},
+		"somebody has edited it":         {"Service/n/a" + left + " by:kubectl-edit", blocks},
+		"another component has left it":  {"Service/n/a released:other" + options + "Prune=false", blocks},
+		"a prune deletes the Namespace":  {"ConfigMap/n/a" + left + " pruned", blocks},
+		"no component has ever owned it": {"ConfigMap/n/a by:kubectl" + options + "Prune=false", blocks},
+	} {
+		if got := judgeScene(t, inNamespace, c.scene); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}

@@ -31,7 +31,7 @@ func (g Safeguard) checkOrphans(ctx context.Context, removals leave.Fates) error
 		}
 		existing = append(existing, removal)
 	}
-	return g.refusal(endangeredOrphans(existing))
+	return g.refusal(endangeredOrphans(existing), "")
 }
 
 // checkOrphansInRecreated refuses to recreate a type or Namespace with an object that a prune would keep. That

@@ -7,19 +7,21 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // refuse returns the error about the objects that block a deletion, or else about those that the plan had to name.
 func (g Safeguard) refuse(ctx context.Context, results []scanResult) error {
 	var blocked, unnamed []string
+	var obstacles []*occupant
 	for _, scan := range results {
-		what := noun{"custom resource", "custom resources"}
-		if scan.isNamespace() {
-			what = noun{"object in it", "objects in it"}
-		}
+		what := scan.noun()
+		obstacles = append(obstacles, scan.byOutcome[blocks]...)
 		blocking := scan.names(scan.byOutcome[blocks])
 		blocked = append(blocked, inUseLine(scan.String(), what, blocking)...)
 		unapproved := scan.names(g.unapproved(ctx, scan))
@@ -28,7 +30,7 @@ func (g Safeguard) refuse(ctx context.Context, results []scanResult) error {
 
 	// Objects that block come first, because a new plan would not help against them.
 	if len(blocked) > 0 || len(unnamed) == 0 {
-		return g.refusal(blocked)
+		return g.refusal(blocked, g.finalizerAdvice(obstacles))
 	}
 	return fault.ComponentErrorf(g.title,
 		" The deletion would also delete these objects, which the plan has not named:\n%s\n"+
@@ -55,6 +57,50 @@ func (g Safeguard) unapproved(ctx context.Context, scan scanResult) []*occupant 
 // noun is a word in singular and plural.
 type noun struct{ one, many string }
 
+// noun returns the word for the occupants of a root.
+func (root cascadeRoot) noun() noun {
+	if root.isNamespace() {
+		return noun{"object in it", "objects in it"}
+	}
+	return noun{"custom resource", "custom resources"}
+}
+
+// finalizerAdvice says how to delete the obstacles that a component has left with a finalizer. Their operator may be
+// gone, and then a plain kubectl delete would never end. It is empty if there are none.
+func (g Safeguard) finalizerAdvice(obstacles []*occupant) string {
+	labels := g.access.OwnerLabels()
+	left := slices.DeleteFunc(slices.Clone(obstacles), func(o *occupant) bool {
+		isOrphan := component.DeletePolicyOf(o.Annotations, labels.Prefix) == component.DeleteOrphan
+		wasLeft := !o.deployed && (o.Labels[labels.LeftBy()] != "" || labels.IsDisowned(o) || isOrphan)
+		return !wasLeft || !loss.IsCustom(o.id.GroupKind()) || !object.HasControllerFinalizer(o)
+	})
+	if len(left) == 0 {
+		return ""
+	}
+
+	return "\n Only an operator can finish the deletion of a custom resource with a finalizer. " +
+		"If the operator is gone, remove the finalizers, which skips its cleanup:" +
+		commandsFor(left, removeFinalizersCommand) +
+		"\n To delete the custom resources with their data, run:" + commandsFor(left, deleteCommand)
+}
+
+func removeFinalizersCommand(id object.ID) string {
+	return fault.KubectlCommand("patch", id, `--type=merge -p '{"metadata":{"finalizers":null}}'`)
+}
+
+// deleteCommand does not wait for finalizers. The next run does, for a limited time.
+func deleteCommand(id object.ID) string { return fault.KubectlCommand("delete", id, "--wait=false") }
+
+// commandsFor returns a command for each object, even if it is an occupant of several roots.
+func commandsFor(occupants []*occupant, command func(object.ID) string) string {
+	commands := make([]string, len(occupants))
+	for i, o := range occupants {
+		commands[i] = command(o.id)
+	}
+	slices.Sort(commands)
+	return strings.Join(slices.Compact(commands), "")
+}
+
 // inUseLine returns the line about a type or Namespace, or nothing if it has no foreign objects.
 func inUseLine(root string, what noun, foreign []string) []string {
 	if len(foreign) == 0 {
@@ -67,8 +113,8 @@ func inUseLine(root string, what noun, foreign []string) []string {
 	}
 }
 
-// refusal returns the error about findings, or nil if there are none.
-func (g Safeguard) refusal(findings []string) error {
+// refusal returns the error about findings, or nil if there are none. commands ends its text.
+func (g Safeguard) refusal(findings []string, commands string) error {
 	if len(findings) == 0 {
 		return nil
 	}
@@ -87,7 +133,7 @@ func (g Safeguard) refusal(findings []string) error {
 	return &fault.ComponentError{
 		Title: g.title,
 		Err: errors.New(" " + rootsAre + " still in use. The deletion would also delete these objects:\n" +
-			strings.Join(findings, "\n") + "\n " + advice + " " + g.progressNote()),
+			strings.Join(findings, "\n") + "\n " + advice + " " + g.progressNote() + commands),
 	}
 }
 
@@ -104,14 +150,11 @@ func (g Safeguard) progressNote() string {
 func (g Safeguard) explainReadError(question string, err error) error {
 	// A kind that owns PVCs cannot be read. That error comes with advice of its own.
 	_, hasOwnAdvice := errors.AsType[*cluster.UnreadableOwnersError](err)
-	reason := cluster.ReasonOf(err)
-	noConnection := reason == cluster.Unreachable || reason == cluster.Unauthorized
-	interrupted := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
 	switch {
-	case reason == cluster.Forbidden:
+	case cluster.ReasonOf(err) == cluster.Forbidden:
 		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s",
 			question, err, g.progressNote(), skipAdvice)
-	case noConnection, cluster.IsConversionFailure(err), interrupted, hasOwnAdvice:
+	case endsAllRequests(err), cluster.IsConversionFailure(err), hasOwnAdvice:
 		// These are reported as anywhere else, without the advice to skip the safeguards.
 		return g.access.ConnectionError(err)
 	case cluster.IsUndiscovered(err):
@@ -119,6 +162,13 @@ func (g Safeguard) explainReadError(question string, err error) error {
 		return g.cannotCheck(question, err, "Repair that API server, or delete its APIService.")
 	}
 	return g.cannotCheck(question, err, "Run the same command again when the API server can list the objects.")
+}
+
+// endsAllRequests reports whether an error is a lost connection, a lost login or an interruption.
+func endsAllRequests(err error) bool {
+	reason := cluster.ReasonOf(err)
+	interrupted := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
+	return reason == cluster.Unreachable || reason == cluster.Unauthorized || interrupted
 }
 
 // cannotCheck returns the refusal of a deletion for which the cluster does not say what else it would delete.

@@ -134,15 +134,30 @@ func TestOutcomesOfInstances(t *testing.T) {
 // kinds, separated by semicolons. Each is an ID, followed by its traits.
 func judgeScene(t *testing.T, in cascadeRoot, scene string) outcome {
 	t.Helper()
-	s, owner := session.New(session.Options{AnnotationPrefix: "example.com", FieldManager: "ours"}), component.NewOwner("id", "n", "c")
-	g := NewDeletionSafeguard(s, &session.Peers{}, owner, component.Component{}, &record.Record{})
+	_, r, o := readScene(t, scene)
+	return r.judge(in, o)
+}
+
+// sceneOwner is the component whose safeguard judges a scene.
+var sceneOwner = component.NewOwner("id", "n", "c")
+
+// readScene returns the rule for a scene, and its first object. Each change comes before the objects are read.
+func readScene(t *testing.T, scene string, changes ...func(*Safeguard)) (Safeguard, rule, *occupant) {
+	t.Helper()
+	s := session.New(session.Options{AnnotationPrefix: "example.com", FieldManager: "ours"})
+	g := NewDeletionSafeguard(s, &session.Peers{}, sceneOwner, component.Component{}, &record.Record{})
+	g.wholeComponent = !strings.Contains(scene, " pruned")
+	for _, change := range changes {
+		change(&g)
+	}
+
 	var occupants []*occupant
 	var served []object.Type
 	for text := range strings.SplitSeq(scene, "; ") {
 		ctx := t.Context()
 		id, meta := parseObject(t, strings.Fields(text))
 		if strings.Contains(text+" ", " own ") {
-			g.deleted[id], meta.Labels[s.OwnerLabels().Owner()] = &record.Item{ID: id}, owner.Hash
+			g.deleted[id], meta.Labels[s.OwnerLabels().Owner()] = &record.Item{ID: id}, sceneOwner.Hash
 		}
 		if strings.Contains(text, " approved") {
 			ctx = cluster.Approve(ctx, loss.NamedLosses{{ID: id}})
@@ -155,11 +170,10 @@ func judgeScene(t *testing.T, in cascadeRoot, scene string) outcome {
 	}
 	r := g.newRule(served)
 	r.finalizing = strings.Contains(scene, " finalizing")
-	r.wholeComponent = !strings.Contains(scene, " pruned")
 	for _, o := range occupants {
 		r.add(scope{kind: o.id.GroupKind()}, []*occupant{o})
 	}
-	return r.judge(in, occupants[0])
+	return g, r, occupants[0]
 }
 
 func parseObject(t *testing.T, words []string) (object.ID, metav1.ObjectMeta) {
@@ -182,6 +196,14 @@ func parseObject(t *testing.T, words []string) (object.ID, metav1.ObjectMeta) {
 			meta.Labels[key] = value
 		case "annotation":
 			meta.Annotations[key] = value
+		case "finalizer":
+			meta.Finalizers = append(meta.Finalizers, argument)
+		case "released":
+			meta.Annotations["example.com/owner-id"] = "released by " + component.NewOwner("id", "n", argument).ID
+			meta.ManagedFields = append(meta.ManagedFields, metav1.ManagedFieldsEntry{Manager: "ours", Time: new(metav1.Now())})
+		case "of":
+			owner := component.NewOwner("id", "n", argument)
+			meta.Labels["example.com/owner-id"], meta.Annotations["example.com/owner-id"] = owner.Hash, owner.ID
 		case "terminating":
 			meta.DeletionTimestamp = new(metav1.Now())
 		case "owner", "controller":

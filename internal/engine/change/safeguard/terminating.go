@@ -48,10 +48,12 @@ func (t Terminating) Overdue(waited time.Duration) error {
 		t, fault.TerminatingAdvice(example, t.String()))
 }
 
-// refuseOnceSettled is [Safeguard.refuse] for the results of a survey. Instead of refusing, it repeats the survey
+// refuseOnceSettled calls refuse for the results of a survey. Instead of refusing, it repeats the survey
 // while custom resources are terminating. Their finalizers may delete what blocks, as that of a Flux Kustomization
 // deletes its HelmReleases.
-func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanResult, error)) error {
+func (g Safeguard) refuseOnceSettled(
+	ctx context.Context, survey func() ([]scanResult, error), refuse func(context.Context, []scanResult) error,
+) error {
 	began := g.access.Now()
 	deadline := g.deadline
 	if deadline.IsZero() {
@@ -75,7 +77,7 @@ func (g Safeguard) refuseOnceSettled(ctx context.Context, survey func() ([]scanR
 		}
 
 		terminating = terminatingIn(results)
-		refusal = g.refuse(ctx, results)
+		refusal = refuse(ctx, results)
 		remaining := deadline.Sub(g.access.Now())
 
 		// The cases with nothing to wait for come first, so that they cannot end in an error about the deadline.

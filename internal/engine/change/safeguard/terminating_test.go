@@ -76,7 +76,7 @@ func TestARefusalOutwaitsFinalizers(t *testing.T) {
 					return nil, errors.New("no answer")
 				}
 				return nil, nil
-			})
+			}, g.refuse)
 			if !strings.Contains(fmt.Sprint(err), c.want) || completed != c.completed {
 				t.Errorf("%s: got %v after %d surveys, want %q after %d", name, err, completed, c.want, c.completed)
 			}

@@ -8,15 +8,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
-const needsDecision = "A custom resource with data needs a decision"
-
-// decideAsAdvised runs one of the two commands that the refusal of a custom resource with PVCs prints.
-func (s *story) decideAsAdvised(err error, verb string) {
-	s.Helper()
-	s.wantError(err, needsDecision, "Nothing was changed")
-	s.runAdvised(s.advised(full(err), `( +kubectl `+verb+` .*)`))
-}
-
 func TestAnUpdateAsksAboutACustomResourceWithPVCs(t *testing.T) {
 	t.Parallel()
 	for verb, stays := range map[string]bool{"annotate": true, "delete": false} {

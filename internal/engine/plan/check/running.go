@@ -99,7 +99,7 @@ func runningResourceError(item record.Item, occasion leave.Occasion, prefix stri
 		Title: "A custom resource with data needs a decision",
 		Err:   errors.New("it owns PVCs, and " + cause),
 		Advice: "Nothing was changed. " + undo + "To delete it with its data, run this, and then repeat your command:" +
-			fault.KubectlCommand("delete", item.ID, "") +
+			fault.KubectlCommand("delete", item.ID, "--wait=false") +
 			"\nTo keep it running, even if this run deletes objects that it uses, run this instead:" +
 			fault.KubectlCommand("annotate", item.ID, "--overwrite "+prefix+"/delete-policy=orphan") + withoutKubectl,
 	}

@@ -28,10 +28,8 @@ func (f shellForm) escapeAdvice() string {
 // All variables of the content must be well-formed.
 func checkShellForms(content map[string]any, values map[string]string, opts Options) (notes []string, err error) {
 	formsIn := func(text string) (forms []shellForm) {
-		for part := range strings.SplitSeq(text, endOfText) {
-			if tree, err := parse.Parse(part); err == nil {
-				forms = append(forms, shellFormsIn(tree.Root, values)...)
-			}
+		for _, root := range parsedParts(text) {
+			forms = append(forms, shellFormsIn(root, values)...)
 		}
 		return forms
 	}

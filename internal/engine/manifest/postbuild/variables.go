@@ -77,6 +77,16 @@ func usesOf(text string) (found uses, err error) {
 	return found, nil
 }
 
+// parsedParts parses the parts of a well-formed text between its NUL characters.
+func parsedParts(text string) (roots []parse.Node) {
+	for part := range strings.SplitSeq(text, endOfText) {
+		if tree, err := parse.Parse(part); err == nil {
+			roots = append(roots, tree.Root)
+		}
+	}
+	return roots
+}
+
 // add adds the variables of a parsed text, also nested ones, as in ${A:-${B}}. A FuncNode is one ${…}:
 // Param is the variable, and Name is the operator.
 func (u uses) add(node parse.Node) {

@@ -113,7 +113,7 @@ var withoutSpace = strings.NewReplacer(" ", "", "\t", "", "\n", "")
 func (r replacement) text() string {
 	// Without a variable or white space, there is nothing to drop. Some characters would not survive the parser.
 	if len(r.values) == 0 || !strings.ContainsAny(r.after, blanks+"\n") ||
-		strings.ContainsAny(r.after, unparsableCharacters) {
+		strings.ContainsAny(r.after, unparsableCharacters) || r.hasValueOfSeveralLines() {
 		return r.after
 	}
 
@@ -145,6 +145,16 @@ func (r replacement) text() string {
 		return text
 	}
 	return r.after
+}
+
+// hasValueOfSeveralLines reports whether a value has a line break, which YAML would turn into a space.
+func (r replacement) hasValueOfSeveralLines() bool {
+	for _, value := range r.values {
+		if strings.ContainsAny(value, lineBreaks) {
+			return true
+		}
+	}
+	return false
 }
 
 // keepsValues reports whether a shorter form of the result still contains each value as a whole.
@@ -193,7 +203,10 @@ func (r replacement) betweenQuoteVariables() (string, bool) {
 	return inner, true
 }
 
-// parseField parses a line of YAML as the value of a key or, if asItem is set, as the item of a list. Only
+// indentLines keeps the further lines of a text inside its field.
+var indentLines = strings.NewReplacer("\r\n", "\n  ", "\r", "\n  ", "\n", "\n  ")
+
+// parseField parses YAML as the value of a key or, if asItem is set, as the item of a list. Only
 // an item can be a map without braces. The result is nil if the text is invalid, or if a part of it is lost.
 func parseField(text string, asItem bool) *yaml.Node {
 	if strings.ContainsAny(text, unparsableCharacters) {
@@ -205,13 +218,16 @@ func parseField(text string, asItem bool) *yaml.Node {
 		prefix = "- "
 	}
 	var document yaml.Node
-	if yaml.Unmarshal([]byte(prefix+text+"\n"), &document) != nil {
+	if yaml.Unmarshal([]byte(prefix+indentLines.Replace(text)+"\n"), &document) != nil {
 		return nil
 	}
 
 	// The document is a map or a list, whose last node is the value.
 	parent := document.Content[0]
 	node := parent.Content[len(parent.Content)-1]
+	if node.Kind == yaml.ScalarNode && strings.ContainsAny(text, lineBreaks) {
+		return nil // YAML has joined the lines.
+	}
 
 	// These signs begin comments, tags, anchors, aliases and block scalars, unless they are part of a scalar.
 	for _, sign := range []string{"#", "!", "&", "*", "|", ">"} {

@@ -99,7 +99,7 @@ func TestValueOfAField(t *testing.T) {
 	}{
 		"JSON stays a string in a ConfigMap":      {inData, "${V}", `{"a": 1}`, `{"a": 1}`},
 		"a default stays a string":                {inEnv, "${NONE:-8080}", "", "8080"},
-		"line breaks of Windows are removed":      {inSecret, "${V}", "one\r\ntwo\r\n", "onetwo"},
+		"only the last line break is removed":     {inSecret, "${V}", "one\r\ntwo\r\n", "one\r\ntwo"},
 		"quotes as variables keep a backslash":    {inUnknown, "${q}${V}${q}", `C:\temp`, `C:\temp`},
 		"a comment after quotes is kept":          {inData, "${V}", `"a" #b`, `"a" #b`},
 		"a list gets strings where it needs them": {inArgs, "${V}", "[--port, 8080, no]", []any{"--port", "8080", "no"}},
@@ -212,7 +212,7 @@ func TestOrdinaryValuesAsInFlux(t *testing.T) {
 		}
 	}
 	alone := []string{"${V}", "${NONE:-${V}}"}
-	words := []string{"", "shop", "two words", "v1.2.3", "https://example.com/a?b=c#d", "10Gi", "a,b", "é", "one\ntwo\n", "crlf\r\n", "2024-01-01", "dGVzdA=="}
+	words := []string{"", "shop", "two words", "v1.2.3", "https://example.com/a?b=c#d", "10Gi", "a,b", "é", "one\n", "crlf\r\n", "2024-01-01", "dGVzdA=="}
 	for _, at := range append([]place{inUnknown, inAnyItem, inOptional}, stringPlaces...) {
 		compare(at, []string{"${V}", "${V:-none}", "${V^^}", "x-${V}", "${V} ${EMPTY}", "$${V}", "one\n${V}\n"}, words)
 		compare(at, []string{"${q}${V}${q}", "${s}${V}${s}", `${q}a\n${V}${q}`, `${Q:="}${V}${Q:="}`, "a: ${V}", "{${V}}", `"${V}"`, "it's ${V}"},

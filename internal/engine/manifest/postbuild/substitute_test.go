@@ -35,7 +35,7 @@ func TestSubstitute(t *testing.T) {
 		"quotes of a manifest are lost in rendering":     typed(`"${REPLICAS}"`, "3"),
 		"quotes that are a variable keep a text":         typed("${q}${REPLICAS}${q}", `"3"`),
 		"an empty variable alone is null":                replaced("${EMPTY}", "null"),
-		"line ends of a value are left out":              replaced("<${LINES}>", "<onetwo>"),
+		"a value only loses its last line break":         replaced("<${LINES}>", `"<one\ntwo>"`),
 		"a default for what is not defined":              replaced("${NONE:-a b}", "a b"),
 		"a default for what is empty":                    replaced("${EMPTY:=x}", "x"),
 		"no default for what is defined":                 replaced("${NAME:-x}", "shop"),

@@ -14,14 +14,15 @@ func objectWithData(kind, metadata, text string) string {
 func TestVariablesInTheDataOfASecret(t *testing.T) {
 	spec := Spec{Variables: map[string]string{"PASSWORD": secret, "EMPTY": "", "NESTED": "${PASSWORD}"}}
 	for name, test := range map[string]struct{ before, after string }{
-		"a whole entry":                    {"${PASSWORD}", secret},
-		"parts of a file":                  {"a=${PASSWORD}\nb=${EMPTY:=none}\n", "a=" + secret + "\nb=none\n"},
-		"an escaped variable":              {"$${PASSWORD}", "${PASSWORD}"},
-		"a value is not searched again":    {"${NESTED}", "${PASSWORD}"},
-		"other dollars beside a variable":  {"a$$b${c}$PASSWORD${PASSWORDS}${ ${PASSWORD}", "a$$b${c}$PASSWORD${PASSWORDS}${ " + secret},
-		"an undefined name with a default": {"${HOME:=/root} $${HOME}", "${HOME:=/root} $${HOME}"},
-		"a malformed variable":             {"${PASSWORD[0]}", "${PASSWORD[0]}"},
-		"binary data":                      {"\xff${PASSWORD}", "\xff${PASSWORD}"},
+		"a whole entry":                   {"${PASSWORD}", secret},
+		"parts of a file":                 {"a=${PASSWORD}\nb=${EMPTY:=none}\n", "a=" + secret + "\nb=none\n"},
+		"an escaped variable":             {"$${PASSWORD}", "${PASSWORD}"},
+		"a value is not searched again":   {"${NESTED}", "${PASSWORD}"},
+		"other dollars beside a variable": {"a$$b${c}$PASSWORD${PASSWORDS}${ ${PASSWORD}", "a$$b${c}$PASSWORD${PASSWORDS}${ " + secret},
+		"an escaped undefined name":       {"cd $${HOME:=/root} a$${HOME}", "cd ${HOME:=/root} a$${HOME}"},
+		"a variable as a default":         {"${EMPTY:-${PASSWORD}}", secret},
+		"a malformed variable":            {"${PASSWORD[0]}", "${PASSWORD[0]}"},
+		"binary data":                     {"\xff${PASSWORD}", "\xff${PASSWORD}"},
 	} {
 		t.Run(name, outcome{objects: objectWithData("Secret", "", test.before), spec: spec, want: objectWithData("Secret", "", test.after)}.check)
 	}
@@ -33,6 +34,24 @@ func TestVariablesInTheDataOfASecret(t *testing.T) {
 	} {
 		t.Run(name, outcome{objects: unchanged, spec: spec, want: unchanged}.check)
 	}
+}
+
+func TestAnUndefinedVariableInTheDataOfASecretFails(t *testing.T) {
+	spec := Spec{Variables: map[string]string{"PASSWORD": secret, "EMPTY": ""}}
+	for name, text := range map[string]string{
+		"a whole entry":             "${NOPE}",
+		"inside a URL":              "postgres://app:${PASSWORD}@db-${NOPE}/shop",
+		"after another variable":    "${PASSWORD}${NOPE}",
+		"in a script, by default":   "#!/bin/sh\ncd ${NOPE:-/root}",
+		"as the default of another": "${EMPTY:-${NOPE}}",
+	} {
+		t.Run(name, outcome{objects: objectWithData("Secret", "", text), spec: spec, errs: []string{"no value for NOPE (in data.key)"}}.check)
+	}
+
+	script := objectWithData("Secret", "", "cd ${NOPE}")
+	t.Run("without variables", outcome{objects: script, want: script}.check)
+	exempt := objectWithData("Secret", "annotations: {terraform-provider-component/disableSubstitution: 'true'}", "cd ${NOPE}")
+	t.Run("an exempt script", outcome{objects: exempt, spec: spec, want: exempt}.check)
 }
 
 func TestAVariableInBase64IsNotDecoded(t *testing.T) {

@@ -52,9 +52,9 @@ type documentReader func(where Origin, content map[string]any) ([]Manifest, erro
 func decodeDocuments(origin Origin, text []byte, read documentReader) ([]Manifest, error) {
 	var manifests []Manifest
 	var problems []error
-	for _, doc := range splitDocuments(text) {
-		where := Origin{File: origin.File, Document: doc.number, Line: doc.line}
-		found, err := decodeDocument(where, doc.text, read)
+	for _, doc := range Documents(text) {
+		where := Origin{File: origin.File, Document: doc.number, Line: doc.Line}
+		found, err := decodeDocument(where, doc.Text, read)
 		if err != nil {
 			problems = append(problems, err)
 			continue

@@ -24,20 +24,20 @@ func DecodeValue(text []byte) (any, error) { return decodeWith(yaml.YAMLToJSON, 
 func DecodeAllValues(text []byte) ([]any, error) {
 	var values []any
 	growth := 0
-	for _, doc := range splitDocuments(text) {
+	for _, doc := range Documents(text) {
 		if doc.unmarked && doc.number > 1 {
 			continue
 		}
 
 		// The documents share one limit, because many small ones could otherwise exhaust the memory.
-		growth += aliasGrowth(doc.text)
+		growth += aliasGrowth(doc.Text)
 		if growth > maxAliasGrowth {
 			return nil, ErrAliasGrowth
 		}
 
-		value, err := DecodeValue(doc.text)
+		value, err := doc.Value()
 		if err != nil {
-			return nil, absoluteLine(err, doc.line)
+			return nil, err
 		}
 		values = append(values, value)
 	}

@@ -2,6 +2,7 @@ package object
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -12,29 +13,38 @@ import (
 // CheckEndMarks returns an error if a document follows an end mark ("...") without "---" in
 // between. Helm and kustomize silently drop such a document.
 func CheckEndMarks(text []byte) error {
-	for _, doc := range splitDocuments(text) {
+	for _, doc := range Documents(text) {
 		if doc.unmarked {
-			return fmt.Errorf("yaml: line %d: a document follows the end marker (...) without a separator: add a line with --- before it", doc.line)
+			return fmt.Errorf("yaml: line %d: a document follows the end marker (...) without a separator: add a line with --- before it", doc.Line)
 		}
 	}
 	return nil
 }
 
-// document is one YAML document of a file. number and line say where it begins, and count from 1.
-type document struct {
+// Document is one YAML document of a file. number and Line say where it begins, and count from 1.
+type Document struct {
 	number int
-	line   int
-	text   []byte
+	Line   int
+	Text   []byte
 	// unmarked is set if the document follows the end mark of another one without "---" in between.
 	unmarked bool
 }
 
-// splitDocuments splits a YAML stream into its documents. Documents without content are left out,
+// Value is [DecodeValue] for the document. The lines in its errors count from the start of the file.
+func (d Document) Value() (any, error) {
+	value, err := DecodeValue(d.Text)
+	if err != nil {
+		return nil, absoluteLine(err, d.Line)
+	}
+	return value, nil
+}
+
+// Documents splits a YAML stream into its documents. Documents without content are left out,
 // and get no number.
-func splitDocuments(text []byte) []document {
+func Documents(text []byte) []Document {
 	text = UTF8(text)
-	var docs []document
-	current := document{number: 1, line: 1}
+	var docs []Document
+	current := Document{number: 1, Line: 1}
 	lineNumber := 0
 	for line := range bytes.Lines(text) {
 		lineNumber++
@@ -43,25 +53,25 @@ func splitDocuments(text []byte) []document {
 			// A marker ends the current document, and the next one begins.
 			docs = appendDocument(docs, current)
 			number := current.number
-			if hasContent(current.text) {
+			if hasContent(current.Text) {
 				number++
 			}
-			current = document{number: number, line: lineNumber, unmarked: ends}
+			current = Document{number: number, Line: lineNumber, unmarked: ends}
 
 			// The line of "..." is no part of the next document, and neither is a line with nothing but "---". That
 			// document then begins one line later.
 			if ends {
-				current.line++
+				current.Line++
 				continue
 			}
 			// Content can follow "---" on the same line. Spaces in the place of the marker keep its columns.
 			line = append([]byte("   "), line[3:]...)
 			if len(bytes.TrimSpace(line)) == 0 {
-				current.line++
+				current.Line++
 				continue
 			}
 		}
-		current.text = append(current.text, line...)
+		current.Text = append(current.Text, line...)
 	}
 	return appendDocument(docs, current)
 }
@@ -73,8 +83,8 @@ func isMarker(line []byte, marker string) bool {
 	return found && (len(rest) == 0 || strings.IndexByte(" \t\r\n\f", rest[0]) >= 0)
 }
 
-func appendDocument(docs []document, doc document) []document {
-	if !hasContent(doc.text) {
+func appendDocument(docs []Document, doc Document) []Document {
+	if !hasContent(doc.Text) {
 		return docs
 	}
 	return append(docs, doc)
@@ -107,4 +117,18 @@ func absoluteLine(err error, first int) error {
 	return errors.New(text)
 }
 
-var yamlLine = regexp.MustCompile(`\bline (\d+)`)
+var (
+	yamlLine = regexp.MustCompile(`\bline (\d+)`)
+	// quotesNothing matches those messages of the YAML parser that never quote the text.
+	quotesNothing = regexp.MustCompile(`^yaml: ((?:line \d+: )?` +
+		`(?:did not find|could not find|found|mapping values|block sequence|control characters) .*)$`)
+)
+
+// UnquotedReason says why a text is not valid YAML, without a part of that text, which may be secret. That is the
+// parser's message if it is known to quote nothing, and otherwise at most the line.
+func UnquotedReason(err error) string {
+	if match := quotesNothing.FindStringSubmatch(err.Error()); match != nil {
+		return match[1]
+	}
+	return cmp.Or(yamlLine.FindString(err.Error()), "check its anchors, tags, keys and numbers")
+}

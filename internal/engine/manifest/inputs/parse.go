@@ -1,23 +1,14 @@
 package inputs
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // ErrNoMap means that a text is valid YAML, but a list or a single value. It continues the name of the text.
 var ErrNoMap = errors.New(`must contain a map of values, such as "replicas: 2"`)
-
-var (
-	// syntaxError matches those messages of the YAML parser that never quote the text.
-	syntaxError = regexp.MustCompile(`^yaml: ((?:line \d+: )?` +
-		`(?:did not find|could not find|found|mapping values|block sequence|control characters) .*)$`)
-	lineOfError = regexp.MustCompile(`\bline \d+\b`)
-)
 
 // ParseValues is [DecodeValues] with errors that are safe to print. They begin with what, the name of the text.
 // A text without values gives an empty map.
@@ -76,10 +67,6 @@ func unquotedError(what string, err error) error {
 		return fmt.Errorf("%s cannot be read: %w", what, err)
 	}
 
-	// Show the parser's message only if it is known to quote nothing. Otherwise, show at most its line number.
-	reason := cmp.Or(lineOfError.FindString(err.Error()), "check its anchors, tags, keys and numbers")
-	if match := syntaxError.FindStringSubmatch(err.Error()); match != nil {
-		reason = match[1]
-	}
-	return fmt.Errorf("%s is not valid YAML (%s). It is not shown, because it may contain secrets", what, reason)
+	return fmt.Errorf("%s is not valid YAML (%s). It is not shown, because it may contain secrets",
+		what, object.UnquotedReason(err))
 }

@@ -17,7 +17,7 @@ import (
 
 // mergeSteps parses strategic merge patches, one per document. field names them in messages, as in "patches[0]".
 // target is nil if each document names its own object.
-func mergeSteps(field string, target *selector, documents []string) ([]step, error) {
+func mergeSteps(field string, target *selector, documents []object.Document) ([]step, error) {
 	if target != nil && len(documents) > 1 {
 		return nil, errors.New("a patch with a target must be a single document, because the target applies to all documents")
 	}
@@ -47,7 +47,7 @@ func mergeSteps(field string, target *selector, documents []string) ([]step, err
 }
 
 // parseMergePatch parses one patch as kustomize does, with YAML 1.2.
-func parseMergePatch(document string) (*resource.Resource, error) {
+func parseMergePatch(document object.Document) (*resource.Resource, error) {
 	// The first parse only checks the document, and gives errors that do not quote it.
 	value, err := decodeDocument(document)
 	if err != nil {
@@ -57,7 +57,7 @@ func parseMergePatch(document string) (*resource.Resource, error) {
 		return nil, errors.New("the patch is neither an object nor a list of operations")
 	}
 
-	nodes, err := kio.FromBytes([]byte(document))
+	nodes, err := kio.FromBytes(document.Text)
 	if err != nil || len(nodes) != 1 {
 		return nil, errors.New("the patch cannot be read as one object")
 	}

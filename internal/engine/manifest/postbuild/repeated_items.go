@@ -18,7 +18,7 @@ func droppedByMerge(before, after map[string]any) []string {
 	}
 
 	// An item that survives an empty patch was changed or removed on purpose.
-	empty, _ := parseMergePatch("{kind: Any, metadata: {name: any}}") // The text is valid.
+	empty, _ := parseMergePatch(object.Document{Text: []byte("{kind: Any, metadata: {name: any}}")}) // The text is valid.
 	unpatched, err := merge(before, empty, true)
 	if err != nil {
 		return dropped // Nothing tells the two cases apart, so name all items.

@@ -74,7 +74,7 @@ func TestTheIgnoreFileWorksWithoutTemplates(t *testing.T) {
 		"app/a.yaml": configMap("a") + "data: {text: '{{ $labels.job }}'}\n", "app/tsconfig.json": "// comment\n{}",
 		"app/docs/chart/Chart.yaml": "name: example", "app/old-one.yaml": configMap("old"), "app/caf\u00e9.json": "{",
 		"app/old-but-needed.yaml": configMap("needed"), "app/sub/old-two.yaml": configMap("two"),
-		// Only the file of the rendered folder counts.
+		// A file above the rendered folder does not count.
 		".component-ignore": "a.yaml",
 	}
 	inApp := func() spec.Input {
@@ -106,4 +106,24 @@ func TestTheIgnoreFileWorksWithoutTemplates(t *testing.T) {
 	contents["app/.component-ignore"] = strings.Replace(patterns, "tsconfig.json", "", 1)
 	_, err := new(Renderer).Render(t.Context(), inApp())
 	wantProblems(t, err, strayAdvice+", list it in app/.component-ignore")
+}
+
+func TestAnIgnoreFileCountsInEachFolder(t *testing.T) {
+	contents := map[string]string{
+		".component-ignore": "draft-*\nold/\n", "reset.yaml": configMap("top"), "draft-a.yaml": configMap("draft"),
+		"db/.component-ignore": "/reset.yaml\n!draft-b.yaml\n", "db/reset.yaml": configMap("reset"),
+		"db/draft-b.yaml": configMap("included-again"), "db/deep/reset.yaml": configMap("deep"),
+		"old/.component-ignore": "!a.yaml\n", "old/a.yaml": configMap("old"), "web/reset.yaml": configMap("beside"),
+	}
+	for _, settings := range []string{"notes.txt", ".component-config.yaml"} {
+		contents[settings] = ""
+		out := mustRender(t, files(t, contents))
+		var got []string
+		for _, manifest := range out.Manifests {
+			got = append(got, manifest.ID().Name)
+		}
+		if diff := cmp.Diff([]string{"deep", "included-again", "top", "beside"}, got); diff != "" || len(out.Notes) > 0 {
+			t.Errorf("with %s: %v\n%s", settings, out.Notes, diff)
+		}
+	}
 }

@@ -16,8 +16,8 @@
 //   - Files named by .component-ignore are not evaluated, and are no resources of a folder without
 //     kustomization.yaml. readFile and kustomizations can still read them. That is how a script
 //     with {{ }} gets into a generated ConfigMap.
-//   - .component-config.yaml and .component-ignore only apply in the rendered folder and in included
-//     kustomizations. In subfolders, they have no effect, and there is a note about it.
+//   - .component-config.yaml only applies in the rendered folder and in included
+//     kustomizations. In a subfolder, it has no effect, and there is a note about it.
 //   - Templates see no files outside the folder, except those that .component-config.yaml includes.
 //     includedFiles are for readFile. includedKustomizations are evaluated as separate folders, with
 //     the values of the folder that includes them. Kustomize finds them at their original paths. If a

@@ -195,11 +195,10 @@ func TestEvaluate(t *testing.T) {
 			},
 		},
 		"settings below the folder": {
-			files: map[string]string{"sub/.component-config.yaml": "templateSuffix: x", "sub/.component-ignore": "*", "sub/a": "{{ name }}"},
-			want:  map[string]string{"sub/a": "shop"},
+			files: map[string]string{"sub/.component-config.yaml": "templateSuffix: x", "sub/.component-ignore": "b", "sub/a": "{{ name }}", "sub/b": "{{ ("},
+			want:  map[string]string{"sub/a": "shop", "sub/b": "{{ ("},
 			notes: []string{
 				"sub/.component-config.yaml has no effect. Settings for templates only apply in the rendered folder and in folders that it includes.",
-				"sub/.component-ignore has no effect. Settings for templates only apply in the rendered folder and in folders that it includes.",
 			},
 		},
 		"all files that fail are named": {

@@ -58,7 +58,7 @@ func (t Tree) ignoredFiles() (func(file string) bool, error) {
 		// The patterns are for the names of the templates, which may have lost a suffix since.
 		return t.Evaluated.Ignored, nil
 	}
-	return template.ReadIgnoreFile(t.FS, t.Root())
+	return template.ReadIgnoreFiles(t.FS, t.Root())
 }
 
 // Decode parses the manifests of a file. For an evaluated file, their lines are those of the

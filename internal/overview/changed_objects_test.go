@@ -100,7 +100,7 @@ func TestChangedFieldsCrowdOutNothing(t *testing.T) {
 func TestHooksFollowTheChange(t *testing.T) {
 	overviewOf := func(all edits) []string {
 		c := all.change(t)
-		c.Hooks = []Hook{{"pre-upgrade", "Job.batch/shop/migrate"}}
+		c.Hooks = []Hook{{Event: "pre-upgrade", Key: "Job.batch/shop/migrate"}}
 		c.DeleteHooks.Changed = []string{"Job.batch/shop/cleanup"}
 		return Of(c, nil)
 	}
@@ -157,7 +157,7 @@ func TestWhatRunsAgainHasMoreThanNewLabels(t *testing.T) {
 		},
 		"another field is the cause": {edits{job: "{spec: {backoffLimit: $}}"}, RanAgain, nil, "Changed: Job migrate: backoffLimit 1 -> 0; runs again"},
 		"an image has its own line":  {edits{job: workload("a:$")}, RanAgain, nil, "Images: Job migrate: a 1 -> 0; runs again"},
-		"so has a hook":              {edits{job: newVersion}, RanAgain, []Hook{{"pre-upgrade", job}}, "Hooks: pre-upgrade: Job migrate"},
+		"so has a hook":              {edits{job: newVersion}, RanAgain, []Hook{{Event: "pre-upgrade", Key: job}}, "Hooks: pre-upgrade: Job migrate"},
 		"a Job's labels can change":  {edits{job: newVersion}, UpdatedOrRecreated, nil, onlyLabels},
 		"those of its pods cannot": {
 			edits{job: "{spec: {template: " + newVersion + "}}"}, UpdatedOrRecreated, nil, "Changed: Job migrate: version labels; may run again",

@@ -36,7 +36,7 @@ func TestConcerns(t *testing.T) {
 			change: Change{Before: texts{"PersistentVolumeClaim/shop/db": "{}"}, Staying: []string{"PersistentVolumeClaim/shop/db"}},
 		},
 		"a recreated object is one":    {change: recreated(), want: "recreates ServiceAccount migrate"},
-		"a hook that runs again isn't": {change: recreated(Hook{"pre-upgrade", account})},
+		"a hook that runs again isn't": {change: recreated(Hook{Event: "pre-upgrade", Key: account})},
 		"new rights":                   {change: update(role, rules("get"), rules("get, update")), want: "new rights: namespaces: update"},
 		"lost rights are no concern":   {change: update(role, rules("get, update"), rules("get"))},
 		"hidden rights may be new": {
@@ -58,7 +58,7 @@ func TestConcerns(t *testing.T) {
 			want: "redis 7.4-alpine -> 8 and 1 more",
 		},
 		"a workload is recreated although it is a hook": {
-			change: Change{Before: texts{web: "{}"}, After: texts{web: "{}"}, Entries: EntriesSince(nil, texts{web: "recreated (2)"}), Hooks: []Hook{{"pre-upgrade", web}}},
+			change: Change{Before: texts{web: "{}"}, After: texts{web: "{}"}, Entries: EntriesSince(nil, texts{web: "recreated (2)"}), Hooks: []Hook{{Event: "pre-upgrade", Key: web}}},
 			want:   "recreates Deployment web; downtime: Deployment web",
 		},
 		"a policy to recreate does not replace the image": {

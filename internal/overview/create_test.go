@@ -25,7 +25,7 @@ func installation() Change {
 			"Service/shop/old": "{x: 1}", "ConfigMap/theirs/a": "{x: 1}",
 		},
 		Entries: EntriesSince(nil, texts{"Service/shop/old": "adopted (1)", "ConfigMap/theirs/a": "patched (1)"}),
-		Hooks:   []Hook{{"pre-install", "Job.batch/shop/migrate"}},
+		Hooks:   []Hook{{Event: "pre-install", Key: "Job.batch/shop/migrate"}},
 	}
 }
 
@@ -128,5 +128,19 @@ func TestTheImageOfAnAdoptedObjectIsNotCalledNew(t *testing.T) {
 	c.Entries[web] = ParseEntry("adopted (1)")
 	if got := strings.Join(Of(complete(t, c, diff.Privacy{}), nil), "\n"); !strings.Contains(got, "Deployment web: web:1\n") {
 		t.Error(got)
+	}
+}
+
+func TestAnInstallJobThatMayBeAdoptedSaysSo(t *testing.T) {
+	c := installation()
+	c.Hooks[0].UnlessRun = true
+	if got := strings.Join(Of(complete(t, c, diff.Privacy{}), nil), "\n"); !strings.HasSuffix(got, "Job migrate, unless already run") {
+		t.Error(got)
+	}
+
+	var read Change
+	read.ReadDetails(c.Hooks[0].String())
+	if diff := cmp.Diff(c.Hooks, read.Hooks); diff != "" {
+		t.Error(diff)
 	}
 }

@@ -239,7 +239,7 @@ func TestAllParts(t *testing.T) {
 			web: "updated (2); restarts 1 pod", web + "2": "updated (2); restarts 1 pod", "StatefulSet.apps/shop/db": "updated (2); restarts its pods",
 		}),
 		Deleted: []string{"Secret/shop/old"}, Staying: []string{gadgets, gizmos, "Namespace/shop"},
-		Hooks: []Hook{{"pre-upgrade", "ServiceAccount/shop/migrate"}, {"pre-upgrade", "Job.batch/shop/migrate"}, {"post-upgrade", "Secret/shop/b"}},
+		Hooks: []Hook{{Event: "pre-upgrade", Key: "ServiceAccount/shop/migrate"}, {Event: "pre-upgrade", Key: "Job.batch/shop/migrate"}, {Event: "post-upgrade", Key: "Secret/shop/b"}},
 		Schemas: map[string]map[string]Schema{widgets: {
 			"v1": {Added: 1, Removed: []string{".r"}},
 			"v2": {Added: 2, Stricter: []string{".s"}, Defaults: []string{".b"}},

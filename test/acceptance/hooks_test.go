@@ -286,3 +286,27 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: "re
 	line.expect("farewell created", "farewell complete", "app deleted")
 	line.expectNever("check created")
 }
+
+func TestAccAReplacementListsItsInstallJob(t *testing.T) {
+	s := newStory(t, "install-job")
+	s.files(minimalChart + `
+-- chart/templates/all.yaml --
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: seed, annotations: {helm.sh/hook: post-install}}
+spec: {template: {spec: {restartPolicy: Never, containers: [{name: seed, image: seed}]}}}
+`)
+	s.chart()
+	s.apply()
+	first := s.uids("Job.batch/NAMESPACE/seed")
+
+	s.expectSays(s.apply("-replace=component.web"), "post-install hook: Job.batch/NAMESPACE/seed, unless already run")
+	s.expectOther(first)
+}

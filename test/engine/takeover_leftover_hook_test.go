@@ -120,16 +120,14 @@ func TestAdoptionOfARunningApplicationSparesItsInstallHooks(t *testing.T) {
 	s.finishedJob("migrate", migrate)
 	s.eventually("the Job has failed", func() bool { return diagnosis.HasFailed(s.mustLive("Job.batch/failed")) })
 	listed := func() string { return fmt.Sprint(s.mustPlan().Preview.Change().Hooks) }
-	s.wantSays(listed(), "/seed") // As after helm uninstall.
+	before := listed()
+	s.wantSays(before, "/seed, unless already run")
+	s.wantOmits(before, "/migrate, unless")
 
 	s.create(web)
-	s.wantOmits(listed(), "/seed")
+	s.compare(before, listed())
 	blind := s.mustPlan().Preview
 	blind.Planned = preview.Describe(blind).WithoutCluster()
-	_, known := blind.Details(false)
-	s.compare(false, known)
-	blind.Baseline.ClusterID = ""
-	_, needsNoWarning := blind.Details(false)
-	s.compare(true, blind.AwaitsCluster() && needsNoWarning)
+	s.compare(before, fmt.Sprint(blind.Change().Hooks))
 	s.compare("migrate failed", s.createdDuring(func() { s.mustApply() }))
 }

@@ -20,6 +20,8 @@ type details struct {
 	effects []effect
 	// unreadable are the lines that have no known form.
 	unreadable []string
+	// hooksUnlessRun are the hooks of which the plan says that they do not run twice.
+	hooksUnlessRun []ID
 }
 
 // field is a change of one field. It has either two sides or lines.
@@ -81,6 +83,9 @@ func (d *details) readObject(p passage) {
 	if found := hookLine.FindStringSubmatch(p.title); found != nil {
 		hook, _ := ParseID(found[1])
 		d.hooks = append(d.hooks, hook)
+		if found[2] != "" {
+			d.hooksUnlessRun = append(d.hooksUnlessRun, hook)
+		}
 		return
 	}
 	if found := labelsLine.FindStringSubmatch(p.title); found != nil {

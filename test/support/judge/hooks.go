@@ -36,6 +36,8 @@ func (t *trial) whyNotRun(c *component, id ID) Exception {
 		return createFirstSkipsHooks
 	case entryAdopts.MatchString(c.entryOf(id)) && !t.isFinishedHook(id):
 		return adoptedJobStays
+	case slices.Contains(c.details.hooksUnlessRun, id) && t.isFinishedHook(id):
+		return adoptedJobStays
 	case slices.Contains(updatedKinds, id.Kind):
 		return unchangedNotWritten
 	}

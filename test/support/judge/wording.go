@@ -52,7 +52,7 @@ var (
 
 // Lines of the attribute "details".
 var (
-	hookLine    = regexp.MustCompile(`^[a-z-]+ hook: (.+)$`)
+	hookLine    = regexp.MustCompile(`^[a-z-]+ hook: (.+?)(, unless already run)?$`)
 	labelsLine  = regexp.MustCompile(`^Version labels of \d+ objects?: (.*)$`)
 	labelChange = regexp.MustCompile(`(?:^|, )(\S+) (?:"([^"]*)" -> "([^"]*)")?`)
 	objectLine  = regexp.MustCompile(`^([A-Z][^ /]*/.*?)(?:: (.*))?$`)
@@ -166,7 +166,7 @@ var (
 	editsSection   = regexp.MustCompile(`^Manual edits removed:`)
 	downtimeLine   = regexp.MustCompile(`^Downtime: (possibly )?(.*)$`)
 	hooksSection   = regexp.MustCompile(`^Hooks:`)
-	hooksOfEvent   = regexp.MustCompile(`\b(?:pre|post)-[a-z]+: ([^;\n]*?)(?:, with \d+ other objects?)?(?:;|\n|$)`)
+	hooksOfEvent   = regexp.MustCompile(`\b(?:pre|post)-[a-z]+: ([^;\n]*?)(?:, unless already run)?(?:, with \d+ other objects?)?(?:;|\n|$)`)
 	aboutRestart   = regexp.MustCompile(`(?i)\brestart`)
 	countedRest    = regexp.MustCompile(` ?\band \d+ more\b`)
 	estimate       = regexp.MustCompile(`This is an estimate`)

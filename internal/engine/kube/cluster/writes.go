@@ -42,7 +42,7 @@ func (m Mode) dryRun() []string {
 func (c *Cluster) Apply(
 	ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode,
 ) (*unstructured.Unstructured, error) {
-	obj = object.WithoutEmptyProtocols(obj)
+	obj = object.WithStoredMergeKeys(obj)
 	applied, err := c.apply(ctx, t, obj, mode)
 	if withoutNulls := withoutRefusedNulls(obj, err); withoutNulls != nil {
 		// A template has rendered a key without a value. In a create or a PUT, the API server drops

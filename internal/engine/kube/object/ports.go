@@ -40,16 +40,3 @@ func EmptyProtocols(obj *unstructured.Unstructured) (pointers []string) {
 	}
 	return pointers
 }
-
-// WithoutEmptyProtocols returns a copy of an object without its [EmptyProtocols], or obj itself if it has none.
-//
-// Use it before an object is merged with the live one. An empty protocol would be another key than the live TCP, so
-// the port would get a twin. A missing protocol counts as TCP.
-func WithoutEmptyProtocols(obj *unstructured.Unstructured) *unstructured.Unstructured {
-	pointers := EmptyProtocols(obj)
-	if len(pointers) == 0 {
-		return obj
-	}
-	content, _ := jsonvalue.Without(obj.Object, pointers).(map[string]any)
-	return &unstructured.Unstructured{Object: content}
-}

@@ -34,7 +34,7 @@ func TestWhichEmptyProtocolsAreDropped(t *testing.T) {
 		}
 
 		manifest := with(written)
-		if diff := cmp.Diff(with(c.want), WithoutEmptyProtocols(manifest)); diff != "" {
+		if diff := cmp.Diff(with(c.want), WithStoredMergeKeys(manifest)); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
 		if diff := cmp.Diff(with(written), manifest); diff != "" {

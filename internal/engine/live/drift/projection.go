@@ -87,7 +87,7 @@ func projectWith(converter managedfields.TypeConverter, applied, live *unstructu
 
 	// Applied items with the same key are an error here. Such objects are compared by whole lists.
 	// The ports lose their empty protocols as in [cluster.Cluster.Apply], so that they match the live ones.
-	typedApplied, err := converter.ObjectToTyped(object.WithoutEmptyProtocols(applied))
+	typedApplied, err := converter.ObjectToTyped(object.WithStoredMergeKeys(applied))
 	if err != nil {
 		return nil, fmt.Errorf("reading the applied object by its schema: %w", err)
 	}

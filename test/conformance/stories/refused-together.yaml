@@ -30,7 +30,7 @@ steps:
         ---
         apiVersion: v1
         kind: ConfigMap
-        metadata: {name: twice}
+        metadata: {name: twice, labels: {copy: first}}
         ---
         apiVersion: v1
         kind: ConfigMap

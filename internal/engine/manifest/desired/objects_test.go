@@ -124,11 +124,12 @@ func TestKeysOfObjects(t *testing.T) {
 
 func TestDuplicatesNameBothPlaces(t *testing.T) {
 	for name, manifests := range map[string][]string{
-		"the same document twice": {
-			`{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}`, `{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}`,
+		"two contents": {
+			`{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}`, `{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: b}}`,
 		},
 		"the same object with and without the namespace of the component": {
-			`{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}`, `{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: app}}`,
+			`{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}`,
+			`{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: app}, data: {a: b}}`,
 		},
 		"the same object in two versions of its group": {
 			`{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: x}}`,
@@ -136,7 +137,7 @@ func TestDuplicatesNameBothPlaces(t *testing.T) {
 		},
 		"a cluster-scoped object with two namespaces": {
 			`{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: a}}`,
-			`{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: b}}`,
+			`{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: b, labels: {a: b}}}`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -158,7 +159,7 @@ func TestProblemsOfManifestsAreReportedTogether(t *testing.T) {
 	_, problems := renderedWants(t,
 		`{apiVersion: v1, kind: ConfigMap, metadata: {name: bad, `+
 			`annotations: {terraform-provider-component/apply-order: first, terraform-provider-component/delete-policy: never}}}`,
-		`{apiVersion: v1, kind: ConfigMap, metadata: {name: twice}}`, `{apiVersion: v1, kind: ConfigMap, metadata: {name: twice, namespace: app}}`,
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: twice}}`, `{apiVersion: v1, kind: ConfigMap, metadata: {name: twice, namespace: app}, data: {a: b}}`,
 		`{apiVersion: v1, kind: Namespace, metadata: {name: ns, annotations: {terraform-provider-component/purge-order: "0"}}}`,
 	)
 	var got []string
@@ -176,6 +177,26 @@ func TestProblemsOfManifestsAreReportedTogether(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestOnlyEqualCopiesOfAnObjectAreAccepted(t *testing.T) {
+	secret := func(namespace, login string) string {
+		return "{apiVersion: v1, kind: Secret, metadata: {name: pull" + namespace + "}, stringData: {login: " + login + "}}"
+	}
+	for name, c := range map[string]struct {
+		second string
+		want   int
+	}{
+		"an equal copy":                    {secret("", "a"), 1},
+		"one that names its namespace":     {secret(", namespace: app", "a"), 1},
+		"one in another namespace":         {secret(", namespace: other", "a"), 2},
+		"another content":                  {secret("", "b"), 0},
+		"another content, and a namespace": {secret(", namespace: app", "b"), 0},
+	} {
+		if wants, problems := renderedWants(t, secret("", "a"), c.second); len(wants) != c.want {
+			t.Errorf("%s: got %d objects, and %v", name, len(wants), problems)
+		}
 	}
 }
 

@@ -213,7 +213,7 @@ func (b corpusBuild) checkManifests(t *testing.T, files fs.FS) error {
 	}
 	var problems []error
 	refused := 0
-	seen := map[string]bool{}
+	first := objects{}
 	for _, file := range reference {
 		var want, got []string
 		wantRefused := len(file.ParseErrors)
@@ -231,10 +231,15 @@ func (b corpusBuild) checkManifests(t *testing.T, files fs.FS) error {
 		manifests, err := object.Decode(object.Origin{File: file.File}, content)
 		for _, m := range manifests {
 			got = append(got, strings.Join([]string{m.Object.GetAPIVersion(), m.Object.GetKind(), m.Object.GetNamespace(), m.Object.GetName()}, " "))
-			if seen[m.ID().String()] || strings.Contains(m.ID().Name, "{{") {
+			_ = object.Normalise(m.Object) // The rendering reports its error.
+			earlier, isSeen := first[m.ID().String()]
+			if !isSeen {
+				first[m.ID().String()] = m.Object.Object
+			}
+			differs := isSeen && !cmp.Equal(earlier, any(m.Object.Object))
+			if differs || (!isSeen && strings.Contains(m.ID().Name, "{{")) {
 				refused++
 			}
-			seen[m.ID().String()] = true
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
 			problems = append(problems, fmt.Errorf("%s (-want +got):\n%s", file.File, diff))

@@ -79,7 +79,7 @@ func (c *tally) count(kind string, right bool) {
 // by the same YAML reader and normalised (status and fields of the server
 // dropped, Secrets in one form, our own labels stripped); hooks are compared
 // before they get our annotations. Nothing else is changed. Where the reference
-// holds what we refuse (an object twice, an encrypted Secret), the objects must
+// holds what we refuse (two contents of an object, an encrypted Secret), the objects must
 // be equal and the rendering must be refused for just that.
 func TestCorpus(t *testing.T) {
 	corpus, expected := corpusFolders(t)

@@ -62,7 +62,7 @@ func TestChartRefusals(t *testing.T) {
 			[]string{"templates/a.yaml, document 1: metadata.generateName is not supported", "templates/a.yaml, document 2: apiVersion is missing"},
 		},
 		"an object twice": {
-			map[string]string{"templates/a.yaml": configMap("a"), "charts/sub/Chart.yaml": subchart, "charts/sub/templates/a.yaml": configMap("a")}, nil,
+			map[string]string{"templates/a.yaml": configMap("a"), "charts/sub/Chart.yaml": subchart, "charts/sub/templates/a.yaml": configMap("a") + "immutable: true\n"}, nil,
 			[]string{"ConfigMap/a, from templates/a.yaml, document 1: the object is also defined in charts/sub/templates/a.yaml, document 1"},
 		},
 		"a Secret that is not base64": {

@@ -128,7 +128,7 @@ func TestWhichFilesFailTheRendering(t *testing.T) {
 		"a List has lost its kind":          {"x.json", `{"apiVersion": "v1", "items": [` + web + `]}`, "kind is missing"},
 		"the object is in an array":         {"x.json", "[" + web + "]", "not a map"},
 		"the name is a template":            {"x.json", configMapInJSON("{{ name }}"), "must not contain {{"},
-		"it repeats an object":              {"x.json", configMapInJSON("a") + web, "also defined in"},
+		"it repeats an object":              {"x.json", `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}, "immutable": true}` + web, "also defined in"},
 		"its neighbour in YAML has no name": {"x.YAML", configMap("web") + "---\napiVersion: v1\nkind: Pod\n", "metadata is missing"},
 		"YAML has a typo":                   {"x.YAML", configMap("web") + "data: [\n", "x.YAML"},
 

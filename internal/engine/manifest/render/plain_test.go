@@ -49,7 +49,7 @@ func TestPlainRefusals(t *testing.T) {
 				"a.yaml": "a: b: c\n",
 				"b.yaml": configMap("x") + "---\npiVersion: v1\nkind: ConfigMap\nmetadata: {name: y}\n---\nkind: Pod\napiVersion: v1\nmetadata: " +
 					"{generateName: z-}\n",
-				"c.yaml": configMap("x"),
+				"c.yaml": configMap("x") + "immutable: true\n",
 				"d.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {k: s3cr3t!}\n",
 			},
 			[]string{

@@ -45,6 +45,15 @@ func HasCiphertext(text string) bool {
 	return strings.Contains(text, "ENC[AES256_GCM,") && sopsValue.MatchString(text)
 }
 
+// DecryptAnnotation, with the value "Disabled", tells Flux that something in the cluster decrypts an object.
+const DecryptAnnotation = "kustomize.toolkit.fluxcd.io/decrypt"
+
+// IsDecryptedInCluster reports whether an operator decrypts an object, so that it must be applied as it is. annotation is
+// the value of its [DecryptAnnotation].
+func IsDecryptedInCluster(kind, annotation string) bool {
+	return strings.HasSuffix(kind, "SopsSecret") || strings.EqualFold(annotation, "Disabled")
+}
+
 // Ciphertext returns the sorted JSON pointers to the fields with a value that SOPS has encrypted. It leaves out whole
 // files, because an application or an operator may decrypt them. Such a file is a text or a map with the metadata of SOPS.
 func Ciphertext(obj *unstructured.Unstructured) (pointers []string) {

@@ -218,3 +218,26 @@ func TestPlainFilesAreReadOnce(t *testing.T) {
 		t.Errorf("%d files were opened, want 3000", got)
 	}
 }
+
+func TestWhatTheClusterDecryptsStaysEncrypted(t *testing.T) {
+	identity, recipient := ageKey(t)
+	sealed := func(name, text string) []byte {
+		return seal(t, name, text, sops.Metadata{EncryptedRegex: "^spec$"}, forAge(recipient))
+	}
+	const spec = "spec:\n    password: " + secret + "\n"
+	operators := sealed("a.yaml", "kind: SopsSecret\n"+spec)
+	files := map[string][]byte{
+		"kind.yaml":      operators,
+		"kind.json":      sealed("a.json", `{"kind": "ClusterSopsSecret", "spec": {"password": "`+secret+`"}}`),
+		"annotated.yaml": sealed("a.yaml", "kind: Vault\nmetadata: {annotations: {kustomize.toolkit.fluxcd.io/decrypt: Disabled}}\n"+spec),
+		"joined.yaml":    []byte(string(operators) + "---\n" + string(sealed("a.yaml", "kind: Other\n"+spec))),
+	}
+	out := decrypted(t, sourceOf(files), Keys{Age: []string{identity}})
+
+	files["joined.yaml"] = []byte(string(operators) + "---\nkind: Other\n" + spec)
+	for name, want := range files {
+		if diff := cmp.Diff(string(want), textIn(t, out.FS, name)); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}

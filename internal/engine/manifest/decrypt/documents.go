@@ -8,6 +8,8 @@ import (
 	"regexp"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // separator is a line that begins a YAML document.
@@ -26,7 +28,7 @@ func documentsOf(text []byte) [][]byte {
 	return append(documents, text[start:])
 }
 
-// metadataOf returns the metadata of SOPS in one YAML document; nil if there is none.
+// metadataOf returns the metadata of SOPS in one YAML document; nil if there is none, or if the cluster decrypts it.
 func metadataOf(document []byte) (*yaml.Node, error) {
 	var root yaml.Node
 	if err := yaml.NewDecoder(bytes.NewReader(document)).Decode(&root); err != nil {
@@ -36,7 +38,7 @@ func metadataOf(document []byte) (*yaml.Node, error) {
 		return nil, err
 	}
 	// root stands for the document, and its only child is the top-level value.
-	if len(root.Content) != 1 {
+	if len(root.Content) != 1 || isDecryptedInCluster(root.Content[0]) {
 		return nil, nil
 	}
 
@@ -48,6 +50,20 @@ func metadataOf(document []byte) (*yaml.Node, error) {
 		}
 	}
 	return nil, nil
+}
+
+// isDecryptedInCluster reports whether the top-level value of a document is an object that must stay encrypted.
+func isDecryptedInCluster(top *yaml.Node) bool {
+	annotations := field(field(top, "metadata"), "annotations")
+	return object.IsDecryptedInCluster(fieldText(top, "kind"), fieldText(annotations, object.DecryptAnnotation))
+}
+
+// fieldText returns the text of a field of a map; empty if it does not exist.
+func fieldText(node *yaml.Node, name string) string {
+	if value := field(node, name); value != nil {
+		return value.Value
+	}
+	return ""
 }
 
 // field returns a field of a map; nil if it does not exist.
@@ -73,10 +89,7 @@ func encryptedSeparately(documents [][]byte) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		mac := ""
-		if value := field(metadata, "mac"); value != nil {
-			mac = value.Value
-		}
+		mac := fieldText(metadata, "mac")
 		// A document in clear text counts with an empty checksum, so that it differs from the encrypted ones.
 		// One with only comments does not count.
 		if metadata != nil || hasContent(document) {

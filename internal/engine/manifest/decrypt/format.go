@@ -13,6 +13,9 @@ import (
 	storesini "github.com/getsops/sops/v3/stores/ini"
 	storesjson "github.com/getsops/sops/v3/stores/json"
 	storesyaml "github.com/getsops/sops/v3/stores/yaml"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // format is one of the formats in which SOPS writes a file.
@@ -168,8 +171,17 @@ func encryptedJSON(text []byte) (bool, error) {
 	}
 	for _, field := range metadataFields {
 		if _, ok := metadata[field]; ok {
-			return true, nil
+			return !isJSONDecryptedInCluster(text), nil
 		}
 	}
 	return false, nil
+}
+
+// isJSONDecryptedInCluster is [isDecryptedInCluster] for a JSON object.
+func isJSONDecryptedInCluster(text []byte) bool {
+	var content map[string]any
+	_ = json.Unmarshal(text, &content) // It is known to be an object.
+	kind, _ := content["kind"].(string)
+	annotation, _ := jsonvalue.At(content, "metadata", "annotations", object.DecryptAnnotation).(string)
+	return object.IsDecryptedInCluster(kind, annotation)
 }

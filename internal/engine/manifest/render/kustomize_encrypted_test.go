@@ -79,3 +79,19 @@ func TestNoFormatRendersCiphertext(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyAnObjectThatTheClusterDecryptsMayBeEncrypted(t *testing.T) {
+	for header, passes := range map[string]bool{
+		"kind: SopsSecret, metadata: {name: a}":                                                          true,
+		"kind: Vault, metadata: {name: a, annotations: {kustomize.toolkit.fluxcd.io/decrypt: Disabled}}": true,
+		"kind: Vault, metadata: {name: a, annotations: {kustomize.toolkit.fluxcd.io/decrypt: Enabled}}":  false,
+	} {
+		manifest := fmt.Sprintf("{apiVersion: example.com/v1, %s, spec: {password: '%s'}, sops: {mac: '%[2]s'}}", header, sopsMAC)
+		out, err := new(Renderer).Render(t.Context(), files(t, map[string]string{"a.yaml": manifest}))
+		if !passes {
+			wantProblems(t, err, "the object is encrypted with SOPS")
+		} else if err != nil || out.Manifests[0].Object.Object["sops"] == nil {
+			t.Errorf("%s: the object has lost its metadata, or is refused: %v", header, err)
+		}
+	}
+}

@@ -158,7 +158,7 @@ func TestEveryBadAnnotationIsReported(t *testing.T) {
 		`apply-order: "32768" is not a whole number from -32768 to 32767`,
 		`delete-order: "1.5" is not a whole number from -32768 to 32767`,
 		`purge-order: "last" is not a whole number from -32768 to 32767`,
-		`status-hint: "has-unready-condition" is not one of has-observed-generation, has-ready-condition, conditions=A;B`,
+		`status-hint: "has-unready-condition" is not one of has-observed-generation, has-ready-condition, always-ready, conditions=A;B`,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

@@ -16,7 +16,7 @@ type Hints struct {
 	HasReadyCondition bool
 	// Conditions are conditions that must be True.
 	Conditions []string
-	// ReadyWhen is a condition in CEL; empty for none (annotation ready-when).
+	// ReadyWhen is a condition in CEL; empty for none (annotation ready-when, or the hint always-ready).
 	ReadyWhen string
 	// FailedWhen is a condition in CEL that ends the wait; empty for none (annotation failed-when).
 	FailedWhen string
@@ -59,10 +59,12 @@ func ParseHints(text string) (Hints, error) {
 			hints.HasObservedGeneration = true
 		case name == "hasreadycondition" && !hasValue:
 			hints.HasReadyCondition = true
+		case name == "alwaysready" && !hasValue:
+			hints.ReadyWhen = "true"
 		case name == "conditions" && len(conditions) > 0:
 			hints.Conditions = append(hints.Conditions, conditions...)
 		default:
-			return hints, fmt.Errorf("%q is not one of has-observed-generation, has-ready-condition, conditions=A;B", part)
+			return hints, fmt.Errorf("%q is not one of has-observed-generation, has-ready-condition, always-ready, conditions=A;B", part)
 		}
 	}
 	return hints, nil

@@ -347,6 +347,7 @@ func TestParseHints(t *testing.T) {
 		"HasObservedGeneration":     {HasObservedGeneration: true},
 		" has-ready-condition , ":   {HasReadyCondition: true},
 		"hasReadyCondition":         {HasReadyCondition: true},
+		"always-ready":              {ReadyWhen: "true"},
 		"conditions=A":              {Conditions: []string{"A"}},
 		"conditions= A ; B ;":       {Conditions: []string{"A", "B"}},
 		"Conditions=A,conditions=B": {Conditions: []string{"A", "B"}},
@@ -363,7 +364,7 @@ func TestParseHints(t *testing.T) {
 			}
 		})
 	}
-	for _, text := range []string{"ready", "has-observed-generation=false", "conditions", "conditions=", "conditions=;", "condition=A"} {
+	for _, text := range []string{"ready", "always-ready=false", "has-observed-generation=false", "conditions", "conditions=", "conditions=;", "condition=A"} {
 		t.Run("refused: "+text, func(t *testing.T) {
 			if got, err := ParseHints(text); err == nil {
 				t.Errorf("got %+v, want an error", got)

@@ -65,3 +65,25 @@ func TestAccValuesWithoutTemplates(t *testing.T) {
 	s.replace("manifests/a.yaml", "${HOST}", "{{ .HOST }}")
 	s.expectOmits(s.plan(), "no effect")
 }
+
+func TestAccAFailedPlanNamesTheMisspeltKey(t *testing.T) {
+	s := newStory(t, "misspelt")
+	s.files(minimalChart + `
+-- chart/values.yaml --
+{colour: red}
+-- chart/templates/a.yaml --
+{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, immutable: true, data: {a: "{{ .Values.colour }}"}}
+`)
+	const secret = `sensitive_values = yamlencode({ hiddenKey = "hidden-value" })`
+	s.chart(`values = { colour = "blue" }`, secret)
+	s.apply()
+
+	s.chart(`values = { color = "blue" }`, secret)
+	said := s.refused()
+	s.expectSays(said, "immutable", "color   did you mean colour?")
+	s.expectOmits(said, "hiddenKey")
+
+	// The failed plan has not counted the key as reported.
+	s.chart(`values = { color = "blue", colour = "blue" }`, secret)
+	s.expectSays(s.plan(), "1 value of component NAMESPACE/web has no effect")
+}

@@ -27,7 +27,7 @@ func (pl Planner) Offline(
 	if err != nil {
 		// A chart may fail for lack of a kind or an object that the cluster will have. ExplainFailure turns that
 		// into a missing input, of which the plan only warns.
-		return &Plan{Preview: v}, pl.Trials().ExplainFailure(ctx, v, trialOptions(options), false, err)
+		return nil, pl.Trials().ExplainFailure(ctx, v, trialOptions(options), false, err)
 	}
 
 	// Without live objects, the plan cannot tell whether a new object is created or adopted.

@@ -124,6 +124,9 @@ func HasPrefix(entry metav1.ManagedFieldsEntry, prefixes ...string) bool {
 
 // knownRole returns the role that the table [known] gives a name, or [Other]. It compares prefixes, and ignores case.
 func knownRole(name string) Role {
+	if slices.Contains(openShiftClient, name) {
+		return Client
+	}
 	for _, row := range known {
 		if len(name) >= len(row.prefix) && strings.EqualFold(name[:len(row.prefix)], row.prefix) {
 			return row.role

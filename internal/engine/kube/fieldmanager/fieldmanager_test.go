@@ -7,13 +7,13 @@ import (
 )
 
 func TestRoles(t *testing.T) {
-	roles := Roles{Own: "platform", Adopted: []string{"pulumi"}, Reclaimed: []string{"k9s"}}
+	roles := Roles{Own: "platform", Adopted: []string{"pulumi"}, Reclaimed: []string{"headlamp"}}
 	for want, names := range map[Role][]string{
 		Provider: {"platform", "terraform-provider-component/patch/shop/web", "terraform-provider-component/claims"},
 		Tool: {"helm", "Helm", "helm-controller", "Terraform", "terraform-provider-helm_v3", "HashiCorp", "kustomize-controller",
 			"argocd-controller", "component-operator.cs.sap.com", "pulumi-kubernetes"},
-		Client: {"kubectl", "kubectl-edit", "Mozilla", "GoogleCloudConsole", "node-fetch", "before-first-apply", "k9s"},
-		Other:  {"", "OpenAPI-Generator", "kube-controller-manager", "argocd-application-controller", "platform-operator"},
+		Client: {"kubectl", "kubectl-edit", "Mozilla", "GoogleCloudConsole", "node-fetch", "before-first-apply", "k9s", "oc", "oc.exe", "headlamp"},
+		Other:  {"", "OpenAPI-Generator", "kube-controller-manager", "argocd-application-controller", "platform-operator", "ocs-operator"},
 	} {
 		for _, name := range names {
 			entry := metav1.ManagedFieldsEntry{Manager: name}

@@ -35,11 +35,15 @@ var known = []struct {
 	{object.OperatorPrefix, Tool},
 
 	{"kubectl", Client},
+	{"k9s", Client},
 	{"Mozilla", Client}, // consoles in a browser
 	{"GoogleCloudConsole", Client},
 	{"node-fetch", Client}, // desktop clients, such as Lens
 	{BeforeFirstApply, Client},
 }
+
+// openShiftClient has the names of OpenShift's kubectl, which are too short for a prefix.
+var openShiftClient = []string{"oc", "oc.exe"}
 
 // IsAnnotator reports whether people annotate live objects with a field manager. What Helm or kubectl apply has
 // written comes from a manifest, and leaves with it.

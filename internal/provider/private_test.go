@@ -60,8 +60,8 @@ func TestCompressedPrivateStateOpens(t *testing.T) {
 		if err := json.Unmarshal(private, &entries); err != nil || string(entries[privateKey]) != memory {
 			t.Errorf("after the %s, private state is %q: %v", request, private, err)
 		}
-		if _, kept := entries[plannedCreateKey]; kept == (request == "deletion") {
-			t.Errorf("only an apply forgets what the plan has stored, but the %s leaves %q", request, entries)
+		if _, kept := entries[plannedCreateKey]; !kept {
+			t.Errorf("the %s has lost an entry, and leaves %q", request, entries)
 		}
 	}
 }

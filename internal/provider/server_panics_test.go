@@ -77,11 +77,12 @@ func TestAPanicKeepsTheStateAndForgetsThePlan(t *testing.T) {
 	})
 	read, _ := panickingServer().ReadResource(t.Context(), &tfprotov6.ReadResourceRequest{CurrentState: state, Private: planned})
 
-	if applied.NewState != state || read.NewState != state {
+	// Terraform itself keeps the state of an apply that returns none.
+	if applied.NewState != nil || read.NewState != state {
 		t.Errorf("the states are %v and %v", applied.NewState, read.NewState)
 	}
 	want := string(private(privateKey, unusedValuesKey))
-	if diff := cmp.Diff([]string{want, want}, []string{string(applied.Private), string(read.Private)}); diff != "" {
+	if diff := cmp.Diff([]string{"", want}, []string{string(applied.Private), string(read.Private)}); diff != "" {
 		t.Error(diff)
 	}
 }

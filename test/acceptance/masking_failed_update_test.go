@@ -72,3 +72,15 @@ func TestAccAnUpdateThatHasWrittenStoresItsArguments(t *testing.T) {
 	s.expectOmits(again, "sensitive_values")
 	s.expectNoLeak("the next plan", again, markedLogin)
 }
+
+func TestAccAFailedDestroyKeepsItsMarks(t *testing.T) {
+	s := withMarkedLogin(t, "held", `ready_timeout = "2s"`)
+	s.held("Secret/NAMESPACE/config", "example.com/hold")
+	s.expectSays(s.terraform(1, "destroy", "-auto-approve", "-no-color"), "example.com/hold")
+	stored := s.terraform(0, "show", "-no-color")
+	s.expectSays(stored, `resource "component" "web"`)
+	s.expectNoLeak("terraform show", stored, markedLogin)
+
+	s.held("Secret/NAMESPACE/config")
+	s.destroy()
+}

@@ -55,3 +55,32 @@ func TestRestored(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestWhichValuesCanBePasswords(t *testing.T) {
+	for name, test := range map[string]struct {
+		value, annotation, secret, env string
+		isPassword                     bool
+	}{
+		"a value that restarts pods":            {value: "Xk3fP", annotation: "Xk3fP"},
+		"one with a prefix":                     {value: "Xk3fP", annotation: "rXk3fP"},
+		"a short one":                           {value: "Xk3", annotation: "Xk3"},
+		"a short one may be there by chance":    {value: "123", annotation: "a1234f", isPassword: true},
+		"one that is also in a Secret":          {value: "Xk3fP", annotation: "Xk3fP", secret: "user:Xk3fP", isPassword: true},
+		"one that is also in a variable":        {value: "Xk3fP", annotation: "Xk3fP", env: "Xk3fP", isPassword: true},
+		"one that the templates have disguised": {value: "Xk3fP", annotation: "other", secret: "XK3FP", isPassword: true},
+	} {
+		objects := map[object.ID]*unstructured.Unstructured{
+			{Kind: "Secret", Name: "login"}: objectOf(t,
+				"{apiVersion: v1, kind: Secret, data: {key: '"+base64.StdEncoding.EncodeToString([]byte(test.secret))+"'}}"),
+			{Group: "apps", Kind: "Deployment", Name: "db"}: objectOf(t, "{apiVersion: apps/v1, kind: Deployment, spec: {template: {"+
+				"metadata: {annotations: {roll: '"+test.annotation+"'}}, spec: {containers: [{env: [{value: '"+test.env+"'}]}]}}}}"),
+		}
+		values := component.Generated{"value": resultOf("randAlphaNum", test.value, "")}
+		if got := len(generated.PossiblePasswords(values, objects)) > 0; got != test.isPassword {
+			t.Errorf("%s: got %v", name, got)
+		}
+		if got := len(generated.SecretsWithValues(values, objects)) > 0; got != test.isPassword {
+			t.Errorf("%s: whether the Secret counts is %v", name, got)
+		}
+	}
+}

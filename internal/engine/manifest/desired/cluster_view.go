@@ -2,6 +2,7 @@ package desired
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -229,6 +230,13 @@ func (v *clusterView) hide(ids []object.ID) {
 	for _, id := range ids {
 		v.hidden[id] = true
 	}
+}
+
+// forget makes the view ask the cluster again for some objects.
+func (v *clusterView) forget(ids []object.ID) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	maps.DeleteFunc(v.asked, func(q lookup.Query, _ map[string]any) bool { return slices.Contains(ids, forecast.IDOf(q)) })
 }
 
 // overrideFields makes templates find a live object with some fields taken from a manifest, such as a Secret with a

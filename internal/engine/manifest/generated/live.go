@@ -18,6 +18,8 @@ type Pair struct {
 	Rendered, Live *unstructured.Unstructured
 	// Fields are the JSON pointers to the fields of the rendered object that depend on new values.
 	Fields []string
+	// IsLeft means that a former installation has left the live object, so that its certificates may be for other hosts.
+	IsLeft bool
 	// Unmatched are those of the fields that contain a certificate whose chain is generated again; see [Search.ReadBack].
 	Unmatched []string
 }

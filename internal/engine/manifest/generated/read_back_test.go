@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -16,12 +17,18 @@ import (
 // chainsAndPassword returns what one rendering generates. The CA ca has signed web and api, and other is self-signed.
 func chainsAndPassword(t *testing.T, name string) component.Generated {
 	t.Helper()
+	return editedChainsAndPassword(t, name, strings.NewReplacer())
+}
+
+// editedChainsAndPassword first edits the calls of the template.
+func editedChainsAndPassword(t *testing.T, name string, edit *strings.Replacer) component.Generated {
+	t.Helper()
 	const calls = `{{ $key := genPrivateKey "ecdsa" }}{{ $ca := genCAWithKey "ca" 9 $key }}{{ toJson (dict "ca" $ca
   "web" (genSignedCertWithKey "web" nil nil 9 $ca (genPrivateKey "ecdsa"))
   "api" (genSignedCertWithKey "api" nil nil 9 $ca (genPrivateKey "ecdsa"))
   "other" (genSelfSignedCertWithKey "other" nil nil 9 (genPrivateKey "ecdsa"))) }}`
 	var made map[string]json.RawMessage
-	if err := json.Unmarshal([]byte(evaluate(t, calls, nil)), &made); err != nil {
+	if err := json.Unmarshal([]byte(evaluate(t, edit.Replace(calls), nil)), &made); err != nil {
 		t.Fatal(err)
 	}
 
@@ -176,5 +183,40 @@ func TestARecordedCAWithoutItsKeyGoesWithANewCertificate(t *testing.T) {
 	values, _ := generated.Search{New: fresh, Recorded: generated.FromLive(fresh, live)}.ReadBack()
 	if diff := cmp.Diff([]string{"password"}, slices.Sorted(maps.Keys(values))); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestALeftCertificateIsOnlyReadBackWithTheRequestedNames(t *testing.T) {
+	type names = []string
+	const web = `"web" nil nil`
+	withKey, withoutKey := names{"ca with key", "web", "api", "login"}, names{"ca", "web", "api", "login"}
+	all, withoutWeb := names{"api", "ca", "password", "web"}, names{"api", "ca", "password"}
+	existing := chainsAndPassword(t, "existing")
+	for name, test := range map[string]struct {
+		former, asked string
+		live, stay    names
+		isInUse       bool
+	}{
+		"the same names":                  {former: web, asked: web, live: withKey, stay: all},
+		"another common name":             {former: web, asked: `"www" nil nil`, live: withKey, stay: withoutWeb},
+		"a further host":                  {former: web, asked: `"web" nil (list "www")`, live: withKey, stay: withoutWeb},
+		"a further address":               {former: web, asked: `"web" (list "10.0.0.1") nil`, live: withKey, stay: withoutWeb},
+		"a CA that cannot sign it":        {former: web, asked: `"www" nil nil`, live: withoutKey, stay: names{"password"}},
+		"a CA with another name":          {former: `"ca" 9`, asked: `"root" 9`, live: withKey, stay: names{"password"}},
+		"a takeover keeps what is in use": {former: web, asked: `"www" nil nil`, live: withKey, stay: all, isInUse: true},
+	} {
+		fresh := editedChainsAndPassword(t, "fresh", strings.NewReplacer(test.former, test.asked))
+		search := generated.Search{New: fresh, Live: pairsOf(t, test.live, fresh, existing)}
+		for i := range search.Live {
+			search.Live[i].IsLeft = !test.isInUse
+		}
+
+		values, pairs := search.ReadBack()
+		if diff := cmp.Diff(test.stay, slices.Sorted(maps.Keys(values))); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+		if keepsText := len(pairs[1].Unmatched) == 0; keepsText != slices.Contains(test.stay, "web") {
+			t.Errorf("%s: whether the certificate may keep its live text is %v", name, keepsText)
+		}
 	}
 }

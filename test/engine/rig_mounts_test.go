@@ -14,6 +14,8 @@ const (
 	// These are parts of the titles of two warnings.
 	claimDeleted   = "been deleted"
 	claimUnmounted = "no longer mount"
+	// startsEmpty is the title of an error.
+	startsEmpty = "Pods would start without their data"
 )
 
 var uploadsClaim = "\n---\n" + claimNamed("uploads")
@@ -30,6 +32,22 @@ func claimVolume(claim string) string {
 // mounting returns a Deployment that mounts a claim.
 func mounting(name, claim string) string {
 	return withPodSpec(workload("Deployment", name, ""), claimVolume(claim))
+}
+
+// writingTo lets the container of a [workload] mount a volume. mount has the fields after "mountPath:".
+func writingTo(volume, mount, manifest string) string {
+	return strings.Replace(manifest, "name: x,", "name: x, volumeMounts: [{name: "+volume+", mountPath: "+mount+"}],", 1)
+}
+
+// leaveDataAsAdvised runs the command with which a refusal lets pods start on empty volumes.
+func (s *story) leaveDataAsAdvised() {
+	s.Helper()
+	_, err := s.plan()
+	s.wantError(err, startsEmpty)
+	s.runAdvised(full(err))
+	if !s.keepsEngine() {
+		s.nextProcess() // This one would reuse the reads of the refused plan.
+	}
 }
 
 // nightlyDump returns a CronJob that mounts a claim.

@@ -70,7 +70,8 @@
 //   - May the run resolve a refusal? explain.go, recheck.go, written_order.go, provider/unusable_cluster.go.
 //   - What does a new CRD do to stored objects, and is it held back? crds.go, downgrade.go, and package
 //     stored.
-//   - Is data lost? losses.go, keep_data.go, deleted_owners.go, and for PVCs reused_pvcs.go and unmounted_pvcs.go.
+//   - Is data lost? losses.go, keep_data.go, deleted_owners.go.
+//   - Do pods lose or share a PVC? unmounted_pvcs.go, empty_volumes.go, reused_pvcs.go.
 //   - Will pods start? pods.go, pod_*.go.
 //   - Does a Service lose its pods or its load balancer? services.go, service_backends.go, load_balancers.go.
 //   - Can the dependencies be met? depends_on.go, dependencies.go.

@@ -399,3 +399,33 @@ func TestSkipHooksPostponesTheMigrationOfAStoppedRename(t *testing.T) {
 	s.mustApply()
 	s.mustLive("Job.batch/migrate")
 }
+
+func TestAVolumeThatIsSharedAlreadyBlocksNoUpgrade(t *testing.T) {
+	t.Parallel()
+	set := func(name string) string {
+		return withPodSpec(workload("StatefulSet", name, ""), claimVolume("uploads"))
+	}
+	server := func(name string) string { return serverOn(name, "uploads") }
+	for name, test := range map[string]struct {
+		renamed   func(name string) string
+		other     string
+		isRefused bool
+	}{
+		"a Deployment beside another writer": {server, server("api"), false},
+		"a StatefulSet beside it":            {set, server("api"), true},
+		"a Deployment beside its backup":     {server, nightlyDump("uploads"), true},
+		"a Deployment beside a reader":       {server, mounting("api", "uploads, readOnly: true"), true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newRig(t).story("c", uploadsClaim+test.other+test.renamed("core"))
+			s.mustApply()
+			s.write(uploadsClaim + test.other + test.renamed("gateway"))
+			if test.isRefused {
+				s.wantRefused(twoWorkloads)
+			} else {
+				s.mustApply()
+			}
+		})
+	}
+}

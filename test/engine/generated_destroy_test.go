@@ -51,9 +51,11 @@ func TestADestroyAfterATakeoverKeepsThePasswordThatHelmHasGenerated(t *testing.T
 func TestADestroyLeavesASecretOnlyBesideAPVC(t *testing.T) {
 	t.Parallel()
 	for name, manifests := range map[string]string{
-		"the PVC is deleted":               drawnLogin + uploadsClaim + readingLogin(mounting("db", "uploads")),
-		"the StatefulSet takes its PVC":    drawnLogin + readingLogin(dbWith(deletesWithSet)),
-		"nothing was generated":            vendorToken("login") + readingLogin(dbWith("")),
+		"the PVC is deleted":            drawnLogin + uploadsClaim + readingLogin(mounting("db", "uploads")),
+		"the StatefulSet takes its PVC": drawnLogin + readingLogin(dbWith(deletesWithSet)),
+		"nothing was generated":         vendorToken("login") + readingLogin(dbWith("")),
+		"a generated value only restarts pods": vendorToken("login") + strings.Replace(readingLogin(dbWith("")),
+			"{labels:", `{annotations: {rollme: "r{{ randAlphaNum 5 }}"}, labels:`, 1),
 		"the Secret asks for its deletion": deletable(drawnLogin) + readingLogin(dbWith("")),
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -23,6 +23,7 @@ func Decide(in Input) Fates {
 		fates[i] = d.fateOf(item)
 	}
 	d.addLosses(fates)
+	d.addPasswordOf(fates)
 	return fates
 }
 

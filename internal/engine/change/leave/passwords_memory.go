@@ -63,13 +63,25 @@ func PasswordOf(in Input, returning map[string][]object.ID) map[string][]object.
 	return memory
 }
 
+// addPasswordOf gives the Secrets that a destroy keeps their PVCs, if no apply has noted any. Without them, the next
+// installation could not tell that a Secret has outlived its data.
+func (d *decider) addPasswordOf(fates Fates) {
+	secrets := fates.Where(func(fate *Fate) bool { return fate.Reason == Password && len(fate.Item.PasswordOf) == 0 })
+	if d.Occasion != Destroy || len(secrets) == 0 {
+		return
+	}
+
+	uses := d.searchAmong(fates, d.Approved.Losses).usesOf(fates)
+	for _, secret := range secrets {
+		secret.Item.PasswordOf = uses.pvcsWith(secret.Item.ID)
+	}
+}
+
 // secretsWithValues returns the Secrets of the manifests that may contain a generated value.
 func (d *decider) secretsWithValues() []object.ID {
-	secrets := map[object.ID]*unstructured.Unstructured{}
+	objects := map[object.ID]*unstructured.Unstructured{}
 	for _, want := range d.Manifests.Wants {
-		if want.ID.GroupKind() == object.SecretKind {
-			secrets[want.ID] = want.Object
-		}
+		objects[want.ID] = want.Object
 	}
-	return generated.SecretsWithValues(d.Manifests.Generated, secrets)
+	return generated.SecretsWithValues(d.Manifests.Generated, objects)
 }

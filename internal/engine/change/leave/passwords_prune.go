@@ -20,7 +20,7 @@ func (d *decider) passwordsInPrune() map[string]string {
 	}
 
 	s, leaving, staying := d.searchInPrune()
-	secrets := s.deletedSecrets(leaving, MayHaveGeneratedSecrets(d.prior, d.recordBeforeApply()))
+	secrets := s.deletedSecrets(leaving, d.mayHaveGeneratedSecrets())
 	found := s.ofRemembered(secrets)
 	maps.Copy(found, s.ofUsers(secrets, staying))
 
@@ -63,7 +63,7 @@ func (d *decider) mayHavePasswords() bool {
 		return false
 	}
 	remembers := func(item record.PrivateItem) bool { return len(item.PasswordOf) > 0 }
-	return MayHaveGeneratedSecrets(d.prior, d.recordBeforeApply()) || slices.ContainsFunc(d.prior.Private.Inventory, remembers)
+	return d.mayHaveGeneratedSecrets() || slices.ContainsFunc(d.prior.Private.Inventory, remembers)
 }
 
 // searchInPrune returns the search among the objects of the state. leaving have their fates before any password is kept.
@@ -93,13 +93,16 @@ func (d *decider) recordBeforeApply() *record.Record {
 	return cmp.Or(d.Baseline.Initial, d.Baseline.Record)
 }
 
-// MayHaveGeneratedSecrets reports whether templates may have generated a password for a component. rec may be nil.
-func MayHaveGeneratedSecrets(prior *record.Prior, rec *record.Record) bool {
-	// Neither a lost record nor a Helm release tells which values were generated.
-	if prior.Private.Lost || !record.KeepsGenerated(rec) || record.TakingOver(rec) {
-		return true
-	}
-	return len(generated.WithoutTimes(rec.Generated)) > 0
+// mayHaveGeneratedSecrets reports whether templates may have generated a password for the component.
+func (d *decider) mayHaveGeneratedSecrets() bool {
+	rec := d.recordBeforeApply()
+	return !KnowsGenerated(d.prior, rec) || len(generated.WithoutTimes(rec.Generated)) > 0
+}
+
+// KnowsGenerated reports whether a record has all values that were generated for its component. Neither a lost record nor a
+// Helm release tells them. rec may be nil.
+func KnowsGenerated(prior *record.Prior, rec *record.Record) bool {
+	return !prior.Private.Lost && record.KeepsGenerated(rec) && !record.TakingOver(rec)
 }
 
 // rendersAllGenerated reports whether the manifests are known to contain each generated value of the record.

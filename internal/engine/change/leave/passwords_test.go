@@ -228,3 +228,20 @@ func TestWhichVolumesASecretRemembers(t *testing.T) {
 		})
 	}
 }
+
+func TestADestroyNotesThePVCsOfAPassword(t *testing.T) {
+	for name, test := range map[string]struct{ noted, want []object.ID }{
+		"no apply has noted them": {nil, []object.ID{idOfKey(setClaimsKey)}},
+		"an apply has":            {[]object.ID{idOfKey(claimKey)}, []object.ID{idOfKey(claimKey)}},
+	} {
+		p := newPruning(map[string]string{setKey: setWithClaim})
+		p.item(passwordKey).PasswordOf = test.noted
+		p.Occasion = Destroy
+		p.Approved.Passwords = []string{passwordKey}
+
+		got := p.fates().AfterHooks(p.Leaving).ByKey()[passwordKey].Item.PasswordOf
+		if diff := cmp.Diff(test.want, got); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}

@@ -42,6 +42,7 @@ func (all Fates) AfterHooks(inventory []record.Item) Fates {
 		if earlier.Action == Spare || earlier.Action == DeleteWithoutPVCs && !fate.Stays() || earlier.Reason == Moved {
 			updated := *earlier
 			updated.Item = fate.Item
+			updated.Item.PasswordOf = earlier.Item.PasswordOf // The inventory can lack it.
 			fates[i] = &updated
 		}
 	}

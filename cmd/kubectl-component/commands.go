@@ -10,6 +10,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/plugin"
 )
 
@@ -136,7 +137,7 @@ func (c *commands) connect() error {
 		return err
 	}
 
-	cluster.Tune(config)
+	connect.Tune(config)
 	// Mask the credentials in all output, in case an error quotes them.
 	c.plugin.Access.Secrets.Add([]string{config.BearerToken, config.Password})
 	connection, err := cluster.New(config, "")

@@ -19,6 +19,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -49,7 +50,7 @@ func counted(t *testing.T, kubeconfig, namespace string) (*Plugin, *strings.Buil
 		t.Fatal(err)
 	}
 	var count atomic.Int64
-	cluster.Tune(config)
+	connect.Tune(config)
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return counter{next, &count} })
 	connection, err := cluster.New(config, "test")
 	if err != nil {

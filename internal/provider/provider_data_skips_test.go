@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 )
@@ -20,7 +20,7 @@ func TestOnlyASilentClusterIsForgotten(t *testing.T) {
 	}{
 		"the cluster does not answer":            {access.ConnectionError(refused), true},
 		"the server of a source does not answer": {&fault.InputError{Field: "source", Err: refused}, false},
-		"the login fails":                        {access.ConnectionError(&url.Error{Op: "Get", Err: &cluster.LoginError{}}), false},
+		"the login fails":                        {access.ConnectionError(&url.Error{Op: "Get", Err: &connect.LoginError{}}), false},
 		"nothing fails":                          {nil, false},
 	} {
 		forgetful := &providerData{settings: &config.Settings{OnUnreachable: config.UnreachableForgets}}

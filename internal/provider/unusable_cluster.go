@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -73,7 +73,7 @@ func (c *providerData) clusterKey(clusterName string) string {
 	// kubeconfig can be in a Secret there.
 	block := c.settings.Clusters[clusterName]
 	parts := []any{clusterName, block.Secret}
-	for _, to := range []cluster.Config{c.settings.Cluster, block.Config} {
+	for _, to := range []connect.Config{c.settings.Cluster, block.Config} {
 		parts = append(parts, to.Host, to.ConfigPaths, to.ConfigRaw, to.Context, to.ContextCluster)
 	}
 	address, _ := json.Marshal(parts) // These are plain values.
@@ -87,6 +87,6 @@ func (c *providerData) isKubeconfigProblem(clusterName string, problem error) bo
 	if clusterName != "" {
 		invalid = c.settings.Clusters[clusterName].ConfigError
 	}
-	_, ofOption := errors.AsType[*cluster.OptionError](problem)
+	_, ofOption := errors.AsType[*connect.OptionError](problem)
 	return ofOption && invalid == nil
 }

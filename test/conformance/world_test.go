@@ -18,6 +18,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
@@ -79,7 +80,7 @@ func restConfig(t *testing.T) *rest.Config {
 // newEngine makes an engine with the settings that the provider has by default.
 func newEngine(t *testing.T, url string) *engine.Engine {
 	t.Helper()
-	e, err := engine.New(cluster.Config{Connection: cluster.Connection{Host: url}}, nil, engine.Options{Settings: session.Options{
+	e, err := engine.New(connect.Config{Connection: connect.Connection{Host: url}}, nil, engine.Options{Settings: session.Options{
 		ReclaimedFieldManagers: []string{"kubectl"},
 		AdoptedFieldManagers:   []string{"helm", "Terraform", "kustomize-controller", "argocd-controller"},
 	}})

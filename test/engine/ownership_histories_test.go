@@ -20,6 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
@@ -39,7 +40,7 @@ func TestOwnershipInRandomHistories(t *testing.T) {
 	seeds := testneed.Seeds(500, 1, 2, 3, 4, 5, 6, 7, 8, 969901590)
 	shared := newRig(t)
 	config := shared.config()
-	config.UserAgent = cluster.UserAgent
+	config.UserAgent = connect.UserAgent
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return mortal{next} })
 	connection, err := cluster.New(config, session.DefaultFieldManager)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -53,7 +53,7 @@ func TestLocalLookupOfAServiceAccountStaysInItsCluster(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	// Both engines reach the same server. The wire has only the requests of the main one.
-	other, err := engine.New(cluster.Config{ConfigPaths: []string{r.kubeconfigFile()}}, r.engine, engine.Options{})
+	other, err := engine.New(connect.Config{ConfigPaths: []string{r.kubeconfigFile()}}, r.engine, engine.Options{})
 	r.must(err)
 	isLookup := func(q request) bool { return strings.HasSuffix(q.path, "/configmaps/settings") }
 	s := r.story("c", `{apiVersion: v1, kind: ConfigMap, metadata: {name: app}, `+

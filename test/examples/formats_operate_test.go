@@ -8,6 +8,7 @@ import (
 
 	identity "github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
 	"github.com/kubewave/terraform-provider-component/internal/engine/operate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -24,7 +25,7 @@ const partOfSecret = "really"
 func (f fixture) expectOperable() {
 	config, err := clientcmd.BuildConfigFromFlags("", f.kubeconfig)
 	must(f.t, err)
-	cluster.Tune(config)
+	connect.Tune(config)
 	connection, err := cluster.New(config, "test")
 	must(f.t, err)
 	var out strings.Builder

@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
@@ -141,7 +141,7 @@ func (b clusterBlock) settings(ctx context.Context) Cluster {
 		// Without a Secret, the block itself must say how to connect. If it has another problem, that one is
 		// reported.
 		if settings.ConfigError == nil && settings.Config.IsEmpty() {
-			settings.ConfigError = &cluster.OptionError{
+			settings.ConfigError = &connect.OptionError{
 				Options: []string{"name"},
 				Text: fmt.Sprintf("the cluster %q has no connection: "+
 					"set config_path, config_paths, config_raw, in_cluster, host or a kube_config_secret block", b.name()),
@@ -205,7 +205,7 @@ func checkClusters(ctx context.Context, m providerModel, diags *diag.Diagnostics
 			continue
 		}
 		for _, problem := range object.Problems(errors.Join(settings.ConfigError, settings.Config.Check())) {
-			var option *cluster.OptionError
+			var option *connect.OptionError
 			if !errors.As(problem, &option) {
 				// Only a problem of an option has a place in the configuration.
 				continue

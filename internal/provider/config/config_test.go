@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/test/support/tfvalue"
 )
 
@@ -45,7 +45,7 @@ func TestSettingsDefaults(t *testing.T) {
 		ReclaimedFieldManagers: []string{"kubectl"},
 		AdoptedFieldManagers:   []string{"helm", "Terraform", "kustomize-controller", "argocd-controller"},
 		MaxConcurrentRequests:  16,
-		Cluster:                cluster.Config{Origins: map[string]string{}},
+		Cluster:                connect.Config{Origins: map[string]string{}},
 	}
 	if diff := cmp.Diff(want, settingsFrom(t, attributes{}, nil)); diff != "" {
 		t.Error(diff)
@@ -109,7 +109,7 @@ func TestEveryTextOption(t *testing.T) {
 			if diff := cmp.Diff([]string{"kubernetes." + option.name}, unknown.Unknown); diff != "" {
 				t.Error(diff)
 			}
-			if diff := cmp.Diff(cluster.Config{}, unknown.Cluster); diff != "" {
+			if diff := cmp.Diff(connect.Config{}, unknown.Cluster); diff != "" {
 				t.Errorf("an unknown option was replaced: %s", diff)
 			}
 		})
@@ -151,92 +151,92 @@ func TestUnknown(t *testing.T) {
 // The block beats the environment also where two options say the same thing.
 func TestBlockAndEnvironment(t *testing.T) {
 	exec := attributes{"api_version": "v", "command": "c", "args": []any{"a", ""}, "env": map[string]any{"K": "V"}}
-	wantExec := &cluster.Exec{APIVersion: "v", Command: "c", Args: []string{"a", ""}, Env: map[string]string{"K": "V"}}
+	wantExec := &connect.Exec{APIVersion: "v", Command: "c", Args: []string{"a", ""}, Env: map[string]string{"K": "V"}}
 	credentials := map[string]string{"KUBE_TOKEN": "t", "KUBE_CLIENT_CERT_DATA": "c", "KUBE_CLIENT_KEY_DATA": "k"}
 	tests := map[string]struct {
 		block any
 		env   map[string]string
-		want  cluster.Config
+		want  connect.Config
 	}{
-		"config_path": {attributes{"config_path": "/a"}, nil, cluster.Config{ConfigPaths: []string{"/a"}}},
+		"config_path": {attributes{"config_path": "/a"}, nil, connect.Config{ConfigPaths: []string{"/a"}}},
 		"config_path beats both variables": {
-			attributes{"config_path": "/a"}, map[string]string{"KUBE_CONFIG_PATH": "/b", "KUBE_CONFIG_PATHS": "/c"}, cluster.Config{
+			attributes{"config_path": "/a"}, map[string]string{"KUBE_CONFIG_PATH": "/b", "KUBE_CONFIG_PATHS": "/c"}, connect.Config{
 				ConfigPaths: []string{"/a"},
 			},
 		},
 		"config_paths beats both variables": {
 			attributes{"config_paths": []any{"/a", "/b"}}, map[string]string{"KUBE_CONFIG_PATH": "/c", "KUBE_CONFIG_PATHS": "/d"},
-			cluster.Config{ConfigPaths: []string{"/a", "/b"}},
+			connect.Config{ConfigPaths: []string{"/a", "/b"}},
 		},
-		"KUBE_CONFIG_PATH":  {nil, map[string]string{"KUBE_CONFIG_PATH": "/a"}, cluster.Config{ConfigPaths: []string{"/a"}}},
-		"KUBE_CONFIG_PATHS": {nil, map[string]string{"KUBE_CONFIG_PATHS": strings.ReplaceAll("/a::/b", ":", string(os.PathListSeparator))}, cluster.Config{ConfigPaths: []string{"/a", "/b"}}},
+		"KUBE_CONFIG_PATH":  {nil, map[string]string{"KUBE_CONFIG_PATH": "/a"}, connect.Config{ConfigPaths: []string{"/a"}}},
+		"KUBE_CONFIG_PATHS": {nil, map[string]string{"KUBE_CONFIG_PATHS": strings.ReplaceAll("/a::/b", ":", string(os.PathListSeparator))}, connect.Config{ConfigPaths: []string{"/a", "/b"}}},
 		"both variables that say the same": {
-			nil, map[string]string{"KUBE_CONFIG_PATH": "/a", "KUBE_CONFIG_PATHS": "/a"}, cluster.Config{ConfigPaths: []string{"/a"}},
+			nil, map[string]string{"KUBE_CONFIG_PATH": "/a", "KUBE_CONFIG_PATHS": "/a"}, connect.Config{ConfigPaths: []string{"/a"}},
 		},
-		"KUBECONFIG is not read": {nil, map[string]string{"KUBECONFIG": "/a"}, cluster.Config{}},
+		"KUBECONFIG is not read": {nil, map[string]string{"KUBECONFIG": "/a"}, connect.Config{}},
 		"a host gets no kubeconfig of the environment": {
 			attributes{"host": "h"}, map[string]string{"KUBE_CONFIG_PATH": "/a", "KUBE_CTX": "c", "KUBE_CTX_CLUSTER": "c", "KUBE_CTX_AUTH_INFO": "u"},
-			cluster.Config{Connection: cluster.Connection{Host: "h"}},
+			connect.Config{Connection: connect.Connection{Host: "h"}},
 		},
-		"an empty host gets none either": {attributes{"host": ""}, map[string]string{"KUBE_CONFIG_PATH": "/a", "KUBE_HOST": "h"}, cluster.Config{}},
+		"an empty host gets none either": {attributes{"host": ""}, map[string]string{"KUBE_CONFIG_PATH": "/a", "KUBE_HOST": "h"}, connect.Config{}},
 		"a host gets the other options of the environment": {
 			attributes{"host": "h"}, map[string]string{"KUBE_TOKEN": "t", "KUBE_CLUSTER_CA_CERT_DATA": "ca"},
-			cluster.Config{Connection: cluster.Connection{Host: "h", Token: "t", ClusterCACertificate: "ca"}},
+			connect.Config{Connection: connect.Connection{Host: "h", Token: "t", ClusterCACertificate: "ca"}},
 		},
 		"a kubeconfig of the environment is overridden by it": {
 			nil, map[string]string{"KUBE_CONFIG_PATH": "/a", "KUBE_HOST": "h", "KUBE_TOKEN": "t", "KUBE_CTX": "c"},
-			cluster.Config{ConfigPaths: []string{"/a"}, Context: "c", Connection: cluster.Connection{Host: "h", Token: "t"}},
+			connect.Config{ConfigPaths: []string{"/a"}, Context: "c", Connection: connect.Connection{Host: "h", Token: "t"}},
 		},
 		"a kubeconfig of the block is only completed by it": {
 			attributes{"config_path": "/a"}, map[string]string{
 				"KUBE_HOST": "h", "KUBE_TOKEN": "t", "KUBE_CTX": "c", "KUBE_PROXY_URL": "p", "KUBE_INSECURE": "true",
 			},
-			cluster.Config{ConfigPaths: []string{"/a"}, Context: "c", Fallback: cluster.Connection{Token: "t", ProxyURL: "p", Insecure: true}},
+			connect.Config{ConfigPaths: []string{"/a"}, Context: "c", Fallback: connect.Connection{Token: "t", ProxyURL: "p", Insecure: true}},
 		},
 		"options of the block override its kubeconfig": {
 			attributes{"config_path": "/a", "host": "h", "token": "t"}, map[string]string{"KUBE_TOKEN": "x"},
-			cluster.Config{ConfigPaths: []string{"/a"}, Connection: cluster.Connection{Host: "h", Token: "t"}},
+			connect.Config{ConfigPaths: []string{"/a"}, Connection: connect.Connection{Host: "h", Token: "t"}},
 		},
-		"exec": {attributes{"exec": exec}, nil, cluster.Config{Connection: cluster.Connection{Exec: wantExec}}},
+		"exec": {attributes{"exec": exec}, nil, connect.Config{Connection: connect.Connection{Exec: wantExec}}},
 		"exec beats other credentials of the environment": {
-			attributes{"exec": exec}, credentials, cluster.Config{Connection: cluster.Connection{Exec: wantExec}},
+			attributes{"exec": exec}, credentials, connect.Config{Connection: connect.Connection{Exec: wantExec}},
 		},
 		"a token beats a certificate of the environment": {
-			attributes{"token": "x"}, credentials, cluster.Config{Connection: cluster.Connection{Token: "x"}},
+			attributes{"token": "x"}, credentials, connect.Config{Connection: connect.Connection{Token: "x"}},
 		},
 		"a certificate beats a token of the environment, which may bring its key": {
-			attributes{"client_certificate": "x"}, credentials, cluster.Config{Connection: cluster.Connection{ClientCertificate: "x", ClientKey: "k"}},
+			attributes{"client_certificate": "x"}, credentials, connect.Config{Connection: connect.Connection{ClientCertificate: "x", ClientKey: "k"}},
 		},
 		"a user beats a token of the environment": {
-			attributes{"username": "me", "password": "p"}, map[string]string{"KUBE_TOKEN": "t"}, cluster.Config{
-				Connection: cluster.Connection{Username: "me", Password: "p"},
+			attributes{"username": "me", "password": "p"}, map[string]string{"KUBE_TOKEN": "t"}, connect.Config{
+				Connection: connect.Connection{Username: "me", Password: "p"},
 			},
 		},
 		"a token beats a user of the environment": {
-			attributes{"token": "x"}, map[string]string{"KUBE_USER": "me", "KUBE_PASSWORD": "p"}, cluster.Config{
-				Connection: cluster.Connection{Token: "x"},
+			attributes{"token": "x"}, map[string]string{"KUBE_USER": "me", "KUBE_PASSWORD": "p"}, connect.Config{
+				Connection: connect.Connection{Token: "x"},
 			},
 		},
-		"insecure":      {attributes{"insecure": true}, nil, cluster.Config{Connection: cluster.Connection{Insecure: true}}},
-		"KUBE_INSECURE": {nil, map[string]string{"KUBE_INSECURE": "1"}, cluster.Config{Connection: cluster.Connection{Insecure: true}}},
+		"insecure":      {attributes{"insecure": true}, nil, connect.Config{Connection: connect.Connection{Insecure: true}}},
+		"KUBE_INSECURE": {nil, map[string]string{"KUBE_INSECURE": "1"}, connect.Config{Connection: connect.Connection{Insecure: true}}},
 		"insecure = false beats KUBE_INSECURE": {
 			attributes{"insecure": false}, map[string]string{"KUBE_INSECURE": "true", "KUBE_CLUSTER_CA_CERT_DATA": "ca"},
-			cluster.Config{Connection: cluster.Connection{ClusterCACertificate: "ca"}},
+			connect.Config{Connection: connect.Connection{ClusterCACertificate: "ca"}},
 		},
 		"insecure beats an authority of the environment": {
-			attributes{"insecure": true}, map[string]string{"KUBE_CLUSTER_CA_CERT_DATA": "ca"}, cluster.Config{
-				Connection: cluster.Connection{Insecure: true},
+			attributes{"insecure": true}, map[string]string{"KUBE_CLUSTER_CA_CERT_DATA": "ca"}, connect.Config{
+				Connection: connect.Connection{Insecure: true},
 			},
 		},
 		"an authority beats KUBE_INSECURE": {
 			attributes{"cluster_ca_certificate": "ca"}, map[string]string{"KUBE_INSECURE": "true"},
-			cluster.Config{Connection: cluster.Connection{ClusterCACertificate: "ca"}},
+			connect.Config{Connection: connect.Connection{ClusterCACertificate: "ca"}},
 		},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			have := settingsFrom(t, attributes{"kubernetes": test.block}, test.env)
-			if diff := cmp.Diff(test.want, have.Cluster, cmpopts.IgnoreFields(cluster.Config{}, "Origins"), cmpopts.EquateEmpty()); diff != "" {
+			if diff := cmp.Diff(test.want, have.Cluster, cmpopts.IgnoreFields(connect.Config{}, "Origins"), cmpopts.EquateEmpty()); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -6,7 +6,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
@@ -42,14 +42,14 @@ func eksSchema() schema.SingleNestedBlock {
 }
 
 // eks reads the nested "eks" block. It returns nil if the configuration has none.
-func (b kubernetesBlock) eks() *cluster.EKS {
+func (b kubernetesBlock) eks() *connect.EKS {
 	block, ok := b.option("eks").(types.Object)
 	if !ok || block.IsNull() {
 		return nil
 	}
 
 	model := values.ObjectAs[eksModel](block)
-	return &cluster.EKS{
+	return &connect.EKS{
 		ClusterName: model.ClusterName.ValueString(),
 		Region:      model.Region.ValueString(),
 		RoleARN:     model.RoleARN.ValueString(),

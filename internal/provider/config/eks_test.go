@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 )
 
 func TestEKSReplacesTheCredentialsOfTheEnvironment(t *testing.T) {
@@ -14,11 +14,11 @@ func TestEKSReplacesTheCredentialsOfTheEnvironment(t *testing.T) {
 	have := settingsFrom(t, attributes{
 		"kubernetes": attributes{"host": "h", "eks": block}, "cluster": []any{attributes{"name": "eu", "host": "h", "eks": block}},
 	}, map[string]string{"KUBE_TOKEN": "t", "KUBE_USER": "u", "KUBE_PASSWORD": "p", "KUBE_CLIENT_CERT_DATA": "c", "KUBE_CLIENT_KEY_DATA": "k"})
-	want := cluster.Connection{
-		Host: "h", EKS: &cluster.EKS{ClusterName: "shop", Region: "eu-west-1", RoleARN: "arn:aws:iam::111122223333:role/a", Profile: "p"},
+	want := connect.Connection{
+		Host: "h", EKS: &connect.EKS{ClusterName: "shop", Region: "eu-west-1", RoleARN: "arn:aws:iam::111122223333:role/a", Profile: "p"},
 	}
-	got := []cluster.Connection{have.Cluster.Connection, have.Clusters["eu"].Config.Connection}
-	if diff := cmp.Diff([]cluster.Connection{want, want}, got); diff != "" {
+	got := []connect.Connection{have.Cluster.Connection, have.Clusters["eu"].Config.Connection}
+	if diff := cmp.Diff([]connect.Connection{want, want}, got); diff != "" {
 		t.Error(diff)
 	}
 }

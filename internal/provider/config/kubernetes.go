@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/provider/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
@@ -34,7 +34,7 @@ type textOption struct {
 	// the environment variable is ignored.
 	alternatives []string
 	// field returns where the value goes.
-	field func(*cluster.Config) *string
+	field func(*connect.Config) *string
 }
 
 func textOptions() []textOption {
@@ -44,47 +44,47 @@ func textOptions() []textOption {
 			env:          "KUBE_CTX",
 			inKubeconfig: true,
 			description:  "Name of the kubeconfig context to use. Default: the current context.",
-			field:        func(c *cluster.Config) *string { return &c.Context },
+			field:        func(c *connect.Config) *string { return &c.Context },
 		},
 		{
 			name:         "config_context_cluster",
 			env:          "KUBE_CTX_CLUSTER",
 			inKubeconfig: true,
 			description:  "Name of the kubeconfig cluster to use, instead of the context's cluster.",
-			field:        func(c *cluster.Config) *string { return &c.ContextCluster },
+			field:        func(c *connect.Config) *string { return &c.ContextCluster },
 		},
 		{
 			name:         "config_context_auth_info",
 			env:          "KUBE_CTX_AUTH_INFO",
 			inKubeconfig: true,
 			description:  "Name of the kubeconfig user to use, instead of the context's user.",
-			field:        func(c *cluster.Config) *string { return &c.ContextAuthInfo },
+			field:        func(c *connect.Config) *string { return &c.ContextAuthInfo },
 		},
 		{
 			name:         "host",
 			env:          "KUBE_HOST",
 			alternatives: []string{"config_path", "config_paths"},
 			description:  "URL of the API server, or host and port for `https`. It replaces the server in the kubeconfig.",
-			field:        func(c *cluster.Config) *string { return &c.Host },
+			field:        func(c *connect.Config) *string { return &c.Host },
 		},
 		{
 			name:        "cluster_ca_certificate",
 			env:         "KUBE_CLUSTER_CA_CERT_DATA",
 			description: "PEM-encoded CA certificates for the API server.",
-			field:       func(c *cluster.Config) *string { return &c.ClusterCACertificate },
+			field:       func(c *connect.Config) *string { return &c.ClusterCACertificate },
 		},
 		{
 			name:        "tls_server_name",
 			env:         "KUBE_TLS_SERVER_NAME",
 			description: "Host name to expect in the server's certificate. Default: the host name of the server.",
-			field:       func(c *cluster.Config) *string { return &c.TLSServerName },
+			field:       func(c *connect.Config) *string { return &c.TLSServerName },
 		},
 		{
 			name:        "proxy_url",
 			env:         "KUBE_PROXY_URL",
 			sensitive:   true,
 			description: "URL of a proxy for all requests to the API server. It starts with `http://`, `https://` or `socks5://`.",
-			field:       func(c *cluster.Config) *string { return &c.ProxyURL },
+			field:       func(c *connect.Config) *string { return &c.ProxyURL },
 		},
 		{
 			name:         "token",
@@ -93,7 +93,7 @@ func textOptions() []textOption {
 			alternatives: []string{"username", "password", "client_certificate", "client_key", "exec", "eks"},
 			description: "Bearer token. It replaces all credentials in the kubeconfig. If it can expire before the apply ends, use " +
 				"`eks` or `exec` instead.",
-			field: func(c *cluster.Config) *string { return &c.Token },
+			field: func(c *connect.Config) *string { return &c.Token },
 		},
 		{
 			name:         "username",
@@ -101,7 +101,7 @@ func textOptions() []textOption {
 			alternatives: []string{"token", "client_certificate", "client_key", "exec", "eks"},
 			description: "User name for HTTP basic authentication, for example with a proxy in front of the API server. It requires " +
 				"`password`.",
-			field: func(c *cluster.Config) *string { return &c.Username },
+			field: func(c *connect.Config) *string { return &c.Username },
 		},
 		{
 			name:         "password",
@@ -109,14 +109,14 @@ func textOptions() []textOption {
 			sensitive:    true,
 			alternatives: []string{"token", "client_certificate", "client_key", "exec", "eks"},
 			description:  "Password for HTTP basic authentication.",
-			field:        func(c *cluster.Config) *string { return &c.Password },
+			field:        func(c *connect.Config) *string { return &c.Password },
 		},
 		{
 			name:         "client_certificate",
 			env:          "KUBE_CLIENT_CERT_DATA",
 			alternatives: []string{"token", "username", "password", "exec", "eks"},
 			description:  "PEM-encoded client certificate. It requires `client_key`.",
-			field:        func(c *cluster.Config) *string { return &c.ClientCertificate },
+			field:        func(c *connect.Config) *string { return &c.ClientCertificate },
 		},
 		{
 			name:         "client_key",
@@ -124,7 +124,7 @@ func textOptions() []textOption {
 			sensitive:    true,
 			alternatives: []string{"token", "username", "password", "exec", "eks"},
 			description:  "PEM-encoded key of the client certificate.",
-			field:        func(c *cluster.Config) *string { return &c.ClientKey },
+			field:        func(c *connect.Config) *string { return &c.ClientKey },
 		},
 	}
 }
@@ -224,14 +224,14 @@ func describeVariable(variable string) string {
 
 // config merges the block with the KUBE_* environment variables. The block always takes precedence. Origins notes
 // which values come from a variable, so that errors can name it.
-func (b kubernetesBlock) config(getenv func(string) string) (cluster.Config, error) {
-	config := cluster.Config{Origins: map[string]string{}}
+func (b kubernetesBlock) config(getenv func(string) string) (connect.Config, error) {
+	config := connect.Config{Origins: map[string]string{}}
 	errs := []error{b.checkEmptyOptions(), b.selectKubeconfigs(&config, getenv)}
 
 	// envTarget gets the values of environment variables. In config, they override a kubeconfig. If the block has a
 	// kubeconfig or in_cluster, they go to fallback instead, which only fills in what that leaves open. So a stray
 	// KUBE_HOST cannot redirect the provider to another cluster.
-	fallback := cluster.Config{}
+	fallback := connect.Config{}
 	envTarget := &config
 	if b.hasKubeconfig() || b.isTrue("in_cluster") {
 		envTarget = &fallback
@@ -269,7 +269,7 @@ func (b kubernetesBlock) config(getenv func(string) string) (cluster.Config, err
 }
 
 // selectKubeconfigs sets config.ConfigPaths from the block or, if that names no cluster, from the environment.
-func (b kubernetesBlock) selectKubeconfigs(config *cluster.Config, getenv func(string) string) error {
+func (b kubernetesBlock) selectKubeconfigs(config *connect.Config, getenv func(string) string) error {
 	envPath := getenv("KUBE_CONFIG_PATH")
 	envPaths := getenv("KUBE_CONFIG_PATHS")
 
@@ -302,7 +302,7 @@ func (b kubernetesBlock) selectKubeconfigs(config *cluster.Config, getenv func(s
 // mergeInsecure merges the option insecure with KUBE_INSECURE, whose value goes to envTarget. insecure cannot be
 // combined with a CA certificate. If the block sets one of the two, the other one from the environment does not
 // count.
-func (b kubernetesBlock) mergeInsecure(config, envTarget *cluster.Config, getenv func(string) string) error {
+func (b kubernetesBlock) mergeInsecure(config, envTarget *connect.Config, getenv func(string) string) error {
 	if b.isSet("insecure") {
 		config.Insecure = b.option("insecure").(types.Bool).ValueBool()
 		if config.Insecure && !b.isSet("cluster_ca_certificate") {
@@ -328,14 +328,14 @@ func (b kubernetesBlock) mergeInsecure(config, envTarget *cluster.Config, getenv
 }
 
 // exec reads the nested "exec" block. It returns nil if the configuration has none.
-func (b kubernetesBlock) exec() *cluster.Exec {
+func (b kubernetesBlock) exec() *connect.Exec {
 	block, ok := b.option("exec").(types.Object)
 	if !ok || block.IsNull() {
 		return nil
 	}
 
 	attributes := block.Attributes()
-	exec := &cluster.Exec{
+	exec := &connect.Exec{
 		APIVersion: attributes["api_version"].(types.String).ValueString(),
 		Command:    attributes["command"].(types.String).ValueString(),
 		Args:       values.StringsOr(attributes["args"].(types.List), nil),
@@ -412,7 +412,7 @@ func (b kubernetesBlock) isSet(name string) bool {
 }
 
 func (b kubernetesBlock) optionError(option, format string, args ...any) error {
-	return &cluster.OptionError{Options: []string{option}, Text: fmt.Sprintf(format, args...)}
+	return &connect.OptionError{Options: []string{option}, Text: fmt.Sprintf(format, args...)}
 }
 
 // variableOrigin names an environment variable as the origin of a value, for messages.

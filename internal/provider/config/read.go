@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
@@ -51,7 +51,7 @@ func Validate(ctx context.Context, block tfsdk.Config, getenv func(string) strin
 // leaves out the others, such as those of environment variables, which are reported when the cluster is first needed.
 func addOptionErrors(diags *diag.Diagnostics, block kubernetesBlock, err error) {
 	for _, problem := range object.Problems(err) {
-		var option *cluster.OptionError
+		var option *connect.OptionError
 		if !errors.As(problem, &option) {
 			continue
 		}

@@ -4,7 +4,7 @@ import (
 	"regexp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -20,7 +20,7 @@ type Settings struct {
 	// cluster is first needed, so that operations without a cluster do not fail.
 	ConfigError error
 	// Cluster contains the connection to the main cluster.
-	Cluster cluster.Config
+	Cluster connect.Config
 	// Clusters contains the other clusters by name.
 	Clusters map[string]Cluster
 	// Registries contains credentials for servers of sources. RegistriesUnknown means that they are
@@ -66,7 +66,7 @@ type Cluster struct {
 	// ConfigError contains the problems of the options.
 	ConfigError error
 	// Config contains the connection, unless Secret refers to a kubeconfig.
-	Config cluster.Config
+	Config connect.Config
 	Secret *component.Reference
 	// ID replaces the UID of the namespace kube-system.
 	ID string

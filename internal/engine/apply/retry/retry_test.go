@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
@@ -27,7 +28,7 @@ func TestOutlast(t *testing.T) {
 	}{
 		"an outage is retried":         {syscall.ECONNREFUSED, 3},
 		"a 503 of a proxy is retried":  {apierrors.NewServiceUnavailable("no healthy upstream"), 3},
-		"a failed login is not":        {&url.Error{Err: &cluster.LoginError{}}, 1},
+		"a failed login is not":        {&url.Error{Err: &connect.LoginError{}}, 1},
 		"another error is not retried": {errors.New("denied"), 1},
 	} {
 		requests, events := 0, 0

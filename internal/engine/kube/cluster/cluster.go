@@ -11,6 +11,8 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 )
 
 // Cluster is a connection to one API server. All components of a run share it, so that discovery
@@ -60,7 +62,7 @@ func New(config *rest.Config, fieldManager string) (*Cluster, error) {
 	throttle.watch(config)
 
 	// All clients below share this one, and so its connections and credentials.
-	client, err := newHTTPClient(config)
+	client, err := connect.NewHTTPClient(config)
 	if err != nil {
 		return nil, err
 	}
@@ -92,12 +94,21 @@ func New(config *rest.Config, fieldManager string) (*Cluster, error) {
 	}, nil
 }
 
+// FromKubeconfig is [New] for a kubeconfig that comes from a value or a Secret; see [connect.Untrusted].
+func FromKubeconfig(text, fieldManager string) (*Cluster, error) {
+	config, err := connect.Untrusted(text)
+	if err != nil {
+		return nil, err
+	}
+	return New(config, fieldManager)
+}
+
 // Impersonate returns a connection that impersonates another user, such as the service account of a component. Types, schemas,
 // logs and files behind Services are still read with the identity of this connection.
 func (c *Cluster) Impersonate(user string) (*Cluster, error) {
 	config := rest.CopyConfig(c.config)
 	config.Impersonate = rest.ImpersonationConfig{UserName: user}
-	client, err := newHTTPClient(config)
+	client, err := connect.NewHTTPClient(config)
 	if err != nil {
 		return nil, err
 	}

@@ -36,7 +36,7 @@ func restConfig(t *testing.T) *rest.Config {
 	return config
 }
 
-func connect(t *testing.T, config *rest.Config) *Cluster {
+func connectTo(t *testing.T, config *rest.Config) *Cluster {
 	t.Helper()
 	c, err := New(config, "terraform-provider-component")
 	if err != nil {
@@ -55,7 +55,7 @@ type place struct {
 // newPlace makes a namespace that goes with the test.
 func newPlace(t *testing.T) *place {
 	t.Helper()
-	p := &place{T: t, Cluster: connect(t, restConfig(t)), namespace: fmt.Sprintf("cluster-%08x", rand.Uint32())}
+	p := &place{T: t, Cluster: connectTo(t, restConfig(t)), namespace: fmt.Sprintf("cluster-%08x", rand.Uint32())}
 	p.create("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE}}")
 	return p
 }
@@ -143,7 +143,7 @@ func (p *place) eventually(reason Reason, attempt func() error) error {
 
 func TestTypes(t *testing.T) {
 	t.Parallel()
-	c := connect(t, restConfig(t))
+	c := connectTo(t, restConfig(t))
 	for name, step := range map[string]struct {
 		gvk  schema.GroupVersionKind
 		want object.Type
@@ -174,7 +174,7 @@ func TestTypes(t *testing.T) {
 
 func TestTypesThatAreNotServed(t *testing.T) {
 	t.Parallel()
-	c := connect(t, restConfig(t))
+	c := connectTo(t, restConfig(t))
 	for name, step := range map[string]struct {
 		gvk  schema.GroupVersionKind
 		want string
@@ -249,7 +249,7 @@ spec:
 
 func TestClusterSaysWhoItIs(t *testing.T) {
 	t.Parallel()
-	c := connect(t, restConfig(t))
+	c := connectTo(t, restConfig(t))
 	id, err := c.ID(t.Context())
 	if err != nil || id == "" {
 		t.Errorf("got %q, %v", id, err)
@@ -375,7 +375,7 @@ func TestBrokenAPIServiceHidesOnlyItsGroup(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &place{T: t, Cluster: connect(t, config), namespace: "default"}
+	p := &place{T: t, Cluster: connectTo(t, config), namespace: "default"}
 	p.create(`
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService

@@ -2,21 +2,12 @@
 // server serves, and reads their schemas. It reads and writes objects, repeats requests after
 // temporary errors, and classifies the errors of the server.
 //
-// Begin with [Cluster] and the requests in objects.go, then [ReasonOf]. [Config] turns the settings
-// of the provider into a connection. The package knows nothing of components.
+// Begin with [Cluster] and the requests in objects.go, then [ReasonOf]. Package connect turns the settings
+// of the provider into the configuration for [New]. The package knows nothing of components.
 //
 // Every wait uses one informer, and does not trust its watch alone. Proxies refuse watches, hold them back, or
 // drop their bookmarks. The informers of client-go wait for a bookmark and never notice silence, so this package
 // has its own. The library kstatus only decides readiness, and does not watch.
-//
-// # Logins
-//
-// After a failed login, the provider runs the credential plugin once more, and quotes its last lines on
-// stderr. It masks credentials in them.
-//
-// With an "eks" block, all requests to a cluster share one token. It lasts 15 minutes, or until its keys
-// expire. The provider replaces it after half of that time, and after a 401. If that fails, a token that is
-// still valid stays in use.
 //
 // # Requests that destroy data
 //
@@ -28,8 +19,7 @@
 //
 // # Map
 //
-//   - How is a connection configured? config*.go, cluster.go.
-//   - How does it log in? login*.go.
+//   - What does a connection consist of? cluster.go.
 //   - Which kinds does the server have? catalog.go, types.go, discovery.go, prefetch.go, deletable.go.
 //   - What are their schemas? schema.go. Clusters with equal schemas of built-in kinds share the parsed result.
 //   - How are objects read? objects.go, visit.go, reads.go, logs.go.

@@ -20,7 +20,7 @@ func as(t *testing.T, user string) *Cluster {
 	t.Helper()
 	config := restConfig(t)
 	config.Impersonate = rest.ImpersonationConfig{UserName: user}
-	return connect(t, config)
+	return connectTo(t, config)
 }
 
 const (
@@ -310,7 +310,7 @@ func TestReasonOfConnectionErrors(t *testing.T) {
 			t.Parallel()
 			config := restConfig(t)
 			c.change(t, config)
-			conn := connect(t, config)
+			conn := connectTo(t, config)
 			start := time.Now()
 			_, err := conn.List(t.Context(), object.Type{Resource: schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}}, "", "")
 			if got := ReasonOf(err); err == nil || got != c.want {
@@ -319,7 +319,7 @@ func TestReasonOfConnectionErrors(t *testing.T) {
 			if took := time.Since(start); took > 10*time.Second {
 				t.Errorf("it took %v to say so", took)
 			}
-			if _, err := connect(t, config).ID(t.Context()); ReasonOf(err) != c.want {
+			if _, err := connectTo(t, config).ID(t.Context()); ReasonOf(err) != c.want {
 				t.Errorf("asked for its id: got %v (%v), want %v", ReasonOf(err), err, c.want)
 			}
 		})

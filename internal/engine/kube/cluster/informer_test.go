@@ -19,6 +19,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 )
 
 // fakeFeed has objects that a test sets. Each is written as NAME@VERSION.
@@ -195,7 +197,7 @@ func TestAWatchIsSyncedWhenAllListsHaveSucceeded(t *testing.T) {
 
 func TestALostLoginEndsEveryWait(t *testing.T) {
 	for name, lost := range map[string]error{
-		"the token has expired": apierrors.NewUnauthorized("expired"), "the plugin fails": &LoginError{Cause: "exit code 1"},
+		"the token has expired": apierrors.NewUnauthorized("expired"), "the plugin fails": &connect.LoginError{Cause: "exit code 1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -239,7 +241,7 @@ func TestWatchSurvivesATypeThatAppearsAndDisappears(t *testing.T) {
 	selected := Selection{Namespace: p.namespace}
 	selected.Type.GVK = schema.GroupVersionKind{Group: p.namespace + ".example", Version: "v1", Kind: "Gate"}
 	// The watch has its own connection, so nobody else renews its discovery.
-	events := drained(t, Watch(t.Context(), connect(t, restConfig(t)), []Selection{selected}))
+	events := drained(t, Watch(t.Context(), connectTo(t, restConfig(t)), []Selection{selected}))
 	wantEvents(t, events, "synced")
 	for range 2 {
 		const manifest = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: gates.NAMESPACE.example},
@@ -284,7 +286,7 @@ func (misrouting) RoundTrip(req *http.Request) (*http.Response, error) {
 
 func TestThe404OfAProxyDeletesNothing(t *testing.T) {
 	t.Parallel()
-	c := connect(t, &rest.Config{Host: "http://127.0.0.1:1", Transport: misrouting{}})
+	c := connectTo(t, &rest.Config{Host: "http://127.0.0.1:1", Transport: misrouting{}})
 	gates := namespaced(schema.GroupVersion{Group: "example.org", Version: "v1"}, "Gate", "gates")
 	// Even the read after the deadline finds no proof that the object is gone.
 	expired, cancel := context.WithTimeout(t.Context(), 0)

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -12,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/test/servers/eks"
 )
 
@@ -22,7 +22,7 @@ func answerWithID(w http.ResponseWriter, _ *http.Request) {
 }
 
 // connectToEKS returns a connection to a new cloud. variables override its environment.
-func connectToEKS(t *testing.T, login EKS, variables ...string) (*Cluster, *eks.Cloud) {
+func connectToEKS(t *testing.T, login connect.EKS, variables ...string) (*Cluster, *eks.Cloud) {
 	t.Helper()
 	cloud := eks.Start(t, time.Hour, http.HandlerFunc(answerWithID))
 	profiles := filepath.Join(t.TempDir(), "config")
@@ -36,24 +36,24 @@ func connectToEKS(t *testing.T, login EKS, variables ...string) (*Cluster, *eks.
 		t.Setenv(name, value)
 	}
 	login.ClusterName = cmp.Or(login.ClusterName, eks.ClusterName)
-	config, err := Config{Connection: Connection{Host: cloud.Host, ClusterCACertificate: cloud.CA, EKS: &login}}.REST()
+	config, err := connect.Config{Connection: connect.Connection{Host: cloud.Host, ClusterCACertificate: cloud.CA, EKS: &login}}.REST()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return connect(t, config), cloud
+	return connectTo(t, config), cloud
 }
 
 func TestEKSAcceptsTheToken(t *testing.T) {
 	for name, c := range map[string]struct {
-		login     EKS
+		login     connect.EKS
 		variables []string
 		key, sts  string
 	}{
-		"static keys sign it":              {EKS{}, nil, eks.UserKey, "sts.eu-west-1.amazonaws.com"},
-		"the region of the block wins":     {EKS{Region: "us-east-1"}, nil, eks.UserKey, "sts.us-east-1.amazonaws.com"},
-		"the role is assumed once for all": {EKS{RoleARN: eks.Role}, nil, "ASIAROLE1", "sts.eu-west-1.amazonaws.com"},
+		"static keys sign it":              {connect.EKS{}, nil, eks.UserKey, "sts.eu-west-1.amazonaws.com"},
+		"the region of the block wins":     {connect.EKS{Region: "us-east-1"}, nil, eks.UserKey, "sts.us-east-1.amazonaws.com"},
+		"the role is assumed once for all": {connect.EKS{RoleARN: eks.Role}, nil, "ASIAROLE1", "sts.eu-west-1.amazonaws.com"},
 		"a profile wins over keys in the environment": {
-			EKS{Profile: "china"}, []string{"AWS_REGION=", "AWS_ACCESS_KEY_ID=OTHER"}, eks.UserKey, "sts.cn-north-1.amazonaws.com.cn",
+			connect.EKS{Profile: "china"}, []string{"AWS_REGION=", "AWS_ACCESS_KEY_ID=OTHER"}, eks.UserKey, "sts.cn-north-1.amazonaws.com.cn",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -76,75 +76,30 @@ func TestEKSAcceptsTheToken(t *testing.T) {
 
 func TestAFailedLoginToEKSIsNoUnreachableCluster(t *testing.T) {
 	for name, c := range map[string]struct {
-		login     EKS
+		login     connect.EKS
 		variables []string
 		// says is empty if the cluster rejects the token.
 		says string
 	}{
-		"the token is for another cluster": {EKS{ClusterName: "other"}, nil, ""},
-		"the secret key is wrong":          {EKS{}, []string{"AWS_SECRET_ACCESS_KEY=wrong"}, ""},
-		"there are no keys":                {EKS{}, []string{"AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY="}, "the login to AWS failed"},
-		"there is no region":               {EKS{}, []string{"AWS_REGION="}, "Set region in the eks block"},
-		"the profile does not exist":       {EKS{Profile: "typo"}, nil, "typo"},
-		"the role is denied":               {EKS{RoleARN: eks.Role + "2"}, nil, "AccessDenied: Not this role"},
-		"a program prints nonsense":        {EKS{Profile: "broken"}, nil, "credential_process"},
+		"the token is for another cluster": {connect.EKS{ClusterName: "other"}, nil, ""},
+		"the secret key is wrong":          {connect.EKS{}, []string{"AWS_SECRET_ACCESS_KEY=wrong"}, ""},
+		"there are no keys":                {connect.EKS{}, []string{"AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY="}, "the login to AWS failed"},
+		"there is no region":               {connect.EKS{}, []string{"AWS_REGION="}, "Set region in the eks block"},
+		"the profile does not exist":       {connect.EKS{Profile: "typo"}, nil, "typo"},
+		"the role is denied":               {connect.EKS{RoleARN: eks.Role + "2"}, nil, "AccessDenied: Not this role"},
+		"a program prints nonsense":        {connect.EKS{Profile: "broken"}, nil, "credential_process"},
 		"STS does not answer": {
-			EKS{RoleARN: eks.Role}, []string{"AWS_ENDPOINT_URL_STS=http://" + closedPort(t), "AWS_MAX_ATTEMPTS=1"}, "AssumeRole",
+			connect.EKS{RoleARN: eks.Role}, []string{"AWS_ENDPOINT_URL_STS=http://" + closedPort(t), "AWS_MAX_ATTEMPTS=1"}, "AssumeRole",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			own, _ := connectToEKS(t, c.login, c.variables...)
 			_, err := own.ID(t.Context())
-			_, unsent := errors.AsType[*LoginError](err)
+			_, unsent := errors.AsType[*connect.LoginError](err)
 			if ReasonOf(err) != Unauthorized || unsent != (c.says != "") || !strings.Contains(err.Error(), c.says) ||
 				strings.Contains(err.Error(), eks.UserSecret) {
 				t.Errorf("got %v (%s)", err, ReasonOf(err))
 			}
 		})
-	}
-}
-
-// statusAnswer is a transport that answers with its status, and returns the credentials of the request.
-type statusAnswer int
-
-func (s statusAnswer) RoundTrip(request *http.Request) (*http.Response, error) {
-	return &http.Response{StatusCode: int(s), Header: request.Header, Body: http.NoBody}, nil
-}
-
-func TestATokenIsRenewedBeforeItExpires(t *testing.T) {
-	t.Parallel()
-	start, minute, down := time.Now(), 0, false
-	token := newRenewedToken(func(_ context.Context, now time.Time) (string, time.Time, error) {
-		if down {
-			return "", now, &LoginError{Cause: "down"}
-		}
-		return fmt.Sprint(minute), now.Add(eksTokenLife), nil
-	})
-	token.now = func() time.Time { return start.Add(time.Duration(minute) * time.Minute) }
-	for _, step := range []struct {
-		what   string
-		minute int
-		down   bool
-		answer statusAnswer
-		want   string
-	}{
-		{"the first request gets a token", 0, false, http.StatusOK, "Bearer 0"},
-		{"a young token is reused", 7, false, http.StatusOK, "Bearer 0"},
-		{"it is replaced after half of its life", 8, false, http.StatusUnauthorized, "Bearer 8"},
-		{"a rejected token is replaced at once", 9, false, http.StatusOK, "Bearer 9"},
-		{"a valid token outlasts an outage of its source", 20, true, http.StatusOK, "Bearer 9"},
-		{"an expired token is never sent", 24, true, http.StatusOK, "down"},
-		{"the source returns", 25, false, http.StatusOK, "Bearer 25"},
-	} {
-		minute, down = step.minute, step.down
-		response, err := token.wrap(step.answer).RoundTrip(&http.Request{Header: http.Header{}})
-		got := fmt.Sprint(err)
-		if err == nil {
-			got = response.Header.Get("Authorization")
-			_ = response.Body.Close()
-		}
-		if got != step.want {
-			t.Errorf("%s: got %q, want %q", step.what, got, step.want)
-		}
 	}
 }

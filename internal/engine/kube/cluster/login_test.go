@@ -10,14 +10,19 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/connect"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
+func pluginConfig(command string, args ...string) *api.ExecConfig {
+	return &api.ExecConfig{
+		APIVersion: "client.authentication.k8s.io/v1", Command: command, Args: args, InteractiveMode: api.NeverExecInteractiveMode,
+		Env: []api.ExecEnvVar{{Name: "CLIENT_SECRET", Value: "from-the-environment"}, {Name: "PROFILE", Value: "production"}},
+	}
+}
+
 func shellPlugin(script string, args ...string) *api.ExecConfig {
-	return (&Exec{
-		APIVersion: "client.authentication.k8s.io/v1", Command: "sh", Args: append([]string{"-c", script, "plugin"}, args...),
-		Env: map[string]string{"PROFILE": "production", "CLIENT_SECRET": "from-the-environment"},
-	}).config()
+	return pluginConfig("sh", append([]string{"-c", script, "plugin"}, args...)...)
 }
 
 func TestAFailedLoginIsNoUnreachableCluster(t *testing.T) {
@@ -26,42 +31,42 @@ func TestAFailedLoginIsNoUnreachableCluster(t *testing.T) {
 	const exited = "executable sh failed with exit code 1"
 	for name, c := range map[string]struct {
 		plugin *api.ExecConfig
-		want   LoginError
+		want   connect.LoginError
 	}{
 		"the error quotes stderr, and not stdout": {
 			shellPlugin(`echo token; printf 'The session of %s has expired.\n\nLog in.\n' $PROFILE >&2; exit 1`),
-			LoginError{exited, []string{"The session of production has expired.", "Log in."}},
+			connect.LoginError{exited, []string{"The session of production has expired.", "Log in."}},
 		},
 		"the plugin gets its request": {
 			shellPlugin(`echo "$KUBERNETES_EXEC_INFO" >&2; exit 1`),
-			LoginError{exited, []string{`{"kind":"ExecCredential","apiVersion":"client.authentication.k8s.io/v1","spec":{"interactive":false}}`}},
+			connect.LoginError{exited, []string{`{"kind":"ExecCredential","apiVersion":"client.authentication.k8s.io/v1","spec":{"interactive":false}}`}},
 		},
 		"the credentials of the plugin are masked": {
 			shellPlugin(`echo "$CLIENT_SECRET $*" >&2; exit 1`, "--password", "from-an-argument", "--user", "alice"),
-			LoginError{exited, []string{"(sensitive) --password (sensitive) --user alice"}},
+			connect.LoginError{exited, []string{"(sensitive) --password (sensitive) --user alice"}},
 		},
 		"credentials in URLs, YAML and Python are masked": {
 			shellPlugin(`printf "%s\n" "https://bob:abc@idp.example/x" "password: abc" "{'client_secret': 'abc'}" "no token: expired" >&2; exit 1`),
-			LoginError{exited, []string{"https://idp.example/x", "password: (sensitive)", "{'client_secret': '(sensitive)'}", "no token: expired"}},
+			connect.LoginError{exited, []string{"https://idp.example/x", "password: (sensitive)", "{'client_secret': '(sensitive)'}", "no token: expired"}},
 		},
 		"texts that look like credentials are masked": {
 			shellPlugin(`echo 'eyJhbGciOiJSUzI1NiJ9.e30.c2ln, Bearer 0123456789abcdef, {"refresh_token": "abc"}, /?id=1&api_key=abc' >&2; exit 1`),
-			LoginError{exited, []string{`(sensitive), (sensitive), {"refresh_token": "(sensitive)"}, /?id=1&api_key=(sensitive)`}},
+			connect.LoginError{exited, []string{`(sensitive), (sensitive), {"refresh_token": "(sensitive)"}, /?id=1&api_key=(sensitive)`}},
 		},
 		"only the last lines count": {
-			shellPlugin(`for n in a b 0 1 2 3 4 5 6 7 8 9; do echo $n; done >&2; exit 1`), LoginError{exited, strings.Split("0123456789", "")},
+			shellPlugin(`for n in a b 0 1 2 3 4 5 6 7 8 9; do echo $n; done >&2; exit 1`), connect.LoginError{exited, strings.Split("0123456789", "")},
 		},
 		"an invalid output is not quoted": {
-			shellPlugin(`echo '{"kind": "s3cret"}'`), LoginError{Cause: "the output of the credential plugin is not a valid ExecCredential"},
+			shellPlugin(`echo '{"kind": "s3cret"}'`), connect.LoginError{Cause: "the output of the credential plugin is not a valid ExecCredential"},
 		},
 		"the plugin does not exist": {
-			(&Exec{APIVersion: "client.authentication.k8s.io/v1", Command: "no-such-plugin"}).config(),
-			LoginError{Cause: "executable no-such-plugin not found"},
+			pluginConfig("no-such-plugin"),
+			connect.LoginError{Cause: "executable no-such-plugin not found"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			own := connect(t, &rest.Config{Host: "https://" + closedPort(t), ExecProvider: c.plugin})
+			own := connectTo(t, &rest.Config{Host: "https://" + closedPort(t), ExecProvider: c.plugin})
 			actor, err := own.Impersonate("somebody")
 			if err != nil {
 				t.Fatal(err)
@@ -69,7 +74,7 @@ func TestAFailedLoginIsNoUnreachableCluster(t *testing.T) {
 			_, discovering := own.Catalog.Version(t.Context())
 			_, reading := actor.Get(t.Context(), configMaps, "n", "x")
 			for _, err := range []error{discovering, reading} {
-				got, _ := errors.AsType[*LoginError](err)
+				got, _ := errors.AsType[*connect.LoginError](err)
 				if diff := cmp.Diff(&c.want, got); diff != "" || ReasonOf(err) != Unauthorized {
 					t.Errorf("got %v (%s)\n%s", err, ReasonOf(err), diff)
 				}
@@ -91,7 +96,7 @@ func TestWhoDoesNotAnswerDecides(t *testing.T) {
 		"the identity provider":         {rest.Config{AuthProvider: &api.AuthProviderConfig{Name: "oidc", Config: oidc}}, Unauthorized},
 	} {
 		c.config.Host = "https://" + closedPort(t)
-		if _, err := connect(t, &c.config).ID(t.Context()); ReasonOf(err) != c.want {
+		if _, err := connectTo(t, &c.config).ID(t.Context()); ReasonOf(err) != c.want {
 			t.Errorf("%s: got %v (%s)", name, err, ReasonOf(err))
 		}
 	}

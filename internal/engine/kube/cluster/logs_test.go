@@ -33,7 +33,7 @@ func TestOnlyTheContainerIsQuoted(t *testing.T) {
 				}
 			}))
 			defer server.Close()
-			logs := connect(t, &rest.Config{Host: server.URL})
+			logs := connectTo(t, &rest.Config{Host: server.URL})
 			var lost error
 			if c.want == "" && c.answer != "" {
 				lost = ErrLogLost

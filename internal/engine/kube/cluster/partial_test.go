@@ -44,7 +44,7 @@ func overHTTP2(t *testing.T, handler http.Handler) *Cluster {
 	server.EnableHTTP2 = true
 	server.StartTLS()
 	t.Cleanup(server.Close)
-	return connect(t, &rest.Config{Host: server.URL, QPS: -1, TLSClientConfig: rest.TLSClientConfig{Insecure: true}})
+	return connectTo(t, &rest.Config{Host: server.URL, QPS: -1, TLSClientConfig: rest.TLSClientConfig{Insecure: true}})
 }
 
 func TestAListIsWholeOrFails(t *testing.T) {

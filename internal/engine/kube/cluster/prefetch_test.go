@@ -40,7 +40,7 @@ func TestTypesAreReadInOneRoundTrip(t *testing.T) {
 			return next.RoundTrip(request)
 		})
 	})
-	c := connect(t, config)
+	c := connectTo(t, config)
 	c.Catalog.Prefetch(ctx)
 	for _, name := range []string{"ConfigMap", "Secret"} {
 		if found, err := c.Catalog.TypeFor(ctx, corev1.SchemeGroupVersion.WithKind(name)); err != nil || !found.Namespaced {

@@ -34,7 +34,7 @@ func (a *answers) connect(t *testing.T) *Cluster {
 	t.Helper()
 	server := httptest.NewServer(a)
 	t.Cleanup(server.Close)
-	return connect(t, &rest.Config{Host: server.URL, QPS: -1})
+	return connectTo(t, &rest.Config{Host: server.URL, QPS: -1})
 }
 
 // found is the answer of a server that has the object.

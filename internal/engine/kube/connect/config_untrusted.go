@@ -1,16 +1,17 @@
-package cluster
+package connect
 
 import (
 	"errors"
 	"fmt"
 
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// FromKubeconfig returns a connection for a kubeconfig that comes from a value or a Secret, and not from the user
-// of this machine. So it may neither run programs nor refer to files. No request is sent yet.
-func FromKubeconfig(text, fieldManager string) (*Cluster, error) {
+// Untrusted returns the configuration for a kubeconfig that comes from a value or a Secret, and not from the user
+// of this machine. So it may neither run programs nor refer to files.
+func Untrusted(text string) (*rest.Config, error) {
 	config, err := clientcmd.Load([]byte(text))
 	if err != nil {
 		// The parser quotes the text, which contains credentials.
@@ -20,16 +21,16 @@ func FromKubeconfig(text, fieldManager string) (*Cluster, error) {
 		return nil, err
 	}
 
-	rest, err := clientcmd.NewDefaultClientConfig(*config, &clientcmd.ConfigOverrides{}).ClientConfig()
+	tuned, err := clientcmd.NewDefaultClientConfig(*config, &clientcmd.ConfigOverrides{}).ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("the kubeconfig is incomplete: %w", err)
 	}
-	Tune(rest)
-	return New(rest, fieldManager)
+	Tune(tuned)
+	return tuned, nil
 }
 
 // KubeconfigSecrets returns the credentials in the text of a kubeconfig, so that messages can mask them. It returns
-// nil for an invalid text, which [FromKubeconfig] refuses without quoting it.
+// nil for an invalid text, which [Untrusted] refuses without quoting it.
 func KubeconfigSecrets(text string) []any {
 	config, err := clientcmd.Load([]byte(text))
 	if err != nil {

@@ -1,4 +1,4 @@
-package cluster
+package connect
 
 import (
 	"crypto/ecdsa"
@@ -7,7 +7,9 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
+	"errors"
 	"fmt"
+	"io"
 	"math/big"
 	"net/http"
 	"net/http/httptest"
@@ -18,6 +20,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
@@ -95,7 +98,7 @@ func TestOtherCredentialsComeBeforeExec(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := connect(t, config).PodLog(t.Context(), "shop", "web", "main", false, 1); err != nil || got != want {
+		if got, err := readFrom(t, config); err != nil || got != want {
 			t.Errorf("got %q, %v; want %q", got, err, want)
 		}
 	}
@@ -360,4 +363,23 @@ func TestRESTErrors(t *testing.T) {
 			}
 		})
 	}
+}
+
+// readFrom returns the server's answer to a request.
+func readFrom(t *testing.T, config *rest.Config) (string, error) {
+	t.Helper()
+	client, err := NewHTTPClient(config)
+	if err != nil {
+		return "", err
+	}
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, config.Host, nil)
+	if err != nil {
+		return "", err
+	}
+	response, err := client.Do(request)
+	if err != nil {
+		return "", err
+	}
+	body, err := io.ReadAll(response.Body)
+	return string(body), errors.Join(err, response.Body.Close())
 }

@@ -1,4 +1,4 @@
-package cluster
+package connect
 
 import (
 	"context"
@@ -20,9 +20,9 @@ type LoginError struct {
 
 func (e *LoginError) Error() string { return e.Cause }
 
-// newHTTPClient returns the client for a configuration. If it cannot get credentials, its requests fail
+// NewHTTPClient returns the client for a configuration. If it cannot get credentials, its requests fail
 // with a [*LoginError].
-func newHTTPClient(config *rest.Config) (*http.Client, error) {
+func NewHTTPClient(config *rest.Config) (*http.Client, error) {
 	config = rest.CopyConfig(config)
 	// client-go puts the transports that get credentials around this one.
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return sentMarker{next} })

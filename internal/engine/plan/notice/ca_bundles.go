@@ -22,14 +22,14 @@ var topicNoCABundle = &topic{
 
 // MissingCABundles names the webhook configurations that an update creates without a caBundle, and without running the
 // Job that may write it. Charts such as ingress-nginx have that Job as a hook, and the repair of drift runs no hook.
-func MissingCABundles(p preview.Preview, changes []*decide.Change) []Notice {
+func MissingCABundles(f Findings) []Notice {
 	// A create is an installation, in which upgrade hooks have no part.
-	if p.Baseline.IsCreate() || !skipsPostUpgradeJobs(p.Planned.Hooks, changes) {
+	if f.Preview.Baseline.IsCreate() || !skipsPostUpgradeJobs(f.Preview.Planned.Hooks, f.Changes) {
 		return nil
 	}
 
 	remedy := "change one of the chart's values"
-	if p.Component.SkipHooks {
+	if f.Preview.Component.SkipHooks {
 		remedy = "remove skip_hooks"
 	}
 
@@ -38,7 +38,7 @@ func MissingCABundles(p preview.Preview, changes []*decide.Change) []Notice {
 		"To run the upgrade hooks, including any migration, " + remedy + "."
 
 	var notices []Notice
-	for _, change := range changes {
+	for _, change := range f.Changes {
 		isNew := change.Action() == decide.Create || change.Action() == decide.Recreate
 		if isNew && lacksCABundle(change.Object) && !asksForInjection(change.Object) {
 			notices = append(notices, Notice{topic: topicNoCABundle, lines: []string{" " + change.Key}, advice: advice})

@@ -78,7 +78,8 @@ func TestMissingCABundles(t *testing.T) {
 			r := newWebhookRepair()
 			c.vary(r)
 
-			warnings := Warnings("shop/web", MissingCABundles(r.preview, []*decide.Change{r.webhook, r.job}))
+			found := Findings{Preview: r.preview, Changes: []*decide.Change{r.webhook, r.job}}
+			warnings := Warnings("shop/web", MissingCABundles(found))
 			if (len(warnings) == 0) != (c.advice == "") {
 				t.Fatalf("got %q", warnings)
 			}

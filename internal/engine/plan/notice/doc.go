@@ -4,7 +4,7 @@
 //
 // # Map
 //
-// Begin with notice.go. warnings.go has the order in which the warnings are printed.
+// Begin with notice.go. findings.go has what the files look at, and warnings.go the order in which the warnings are printed.
 //
 //   - What is deleted, and what stays? removals.go, losses.go, keep_data.go, taken_along.go, orphaned_crds.go,
 //     deleted_owners.go, left.go.

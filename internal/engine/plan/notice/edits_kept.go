@@ -5,11 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -21,16 +19,16 @@ var topicEditsKept = &topic{
 
 // EditsKept names the secret fields that were edited in the cluster, and that the templates now render with the edited
 // values. The plan shows only a changed mask for them, which looks as if the apply reset the edit.
-func EditsKept(p preview.Preview, changes []*decide.Change) []Notice {
+func EditsKept(f Findings) []Notice {
 	// A create has no drift, and without a lookup the templates cannot have seen an edit.
-	if p.Baseline.Prior == nil || !p.Desired.Rendered.LookedUp {
+	if f.Preview.Baseline.Prior == nil || !f.Preview.Desired.Rendered.LookedUp {
 		return nil
 	}
 
 	var lines []string
-	for _, change := range changes {
+	for _, change := range f.Changes {
 		// The refresh gives a secret field this mask if its live value is not the applied one.
-		refreshed := p.Baseline.Prior.Objects[change.Key]
+		refreshed := f.Preview.Baseline.Prior.Objects[change.Key]
 		if change.Live == nil || !strings.Contains(refreshed, fields.DriftedMask) {
 			continue
 		}

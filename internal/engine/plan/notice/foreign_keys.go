@@ -1,9 +1,7 @@
 package notice
 
 import (
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
-	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -15,9 +13,9 @@ var topicForeignKeys = &topic{
 }
 
 // ForeignKeys names the keys of others that changed list items keep or lose. Their values can be secrets.
-func ForeignKeys(s *session.Access, changes []*decide.Change) (notices []Notice) {
-	for _, change := range changes {
-		kept, removed := send.ForeignKeys(s, change)
+func ForeignKeys(f Findings) (notices []Notice) {
+	for _, change := range f.Changes {
+		kept, removed := send.ForeignKeys(f.Access, change)
 		lines := phrase.Indented(fieldIndent+"removes ", removed)
 		lines = append(lines, phrase.Indented(fieldIndent+"keeps ", kept)...)
 		notices = append(notices, noticeOf(topicForeignKeys, blockOf(change.ID.String(), lines)...)...)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
@@ -19,13 +18,13 @@ var topicLookedUp = &topic{
 // Lookups names the objects that the templates of the component look up in vain, although a component of another
 // provider configuration creates them. Each configuration has its own process, so the rendering could not take that
 // component's objects into account.
-func Lookups(tracker *moves.Tracker, p preview.Preview, changes []*decide.Change) []Notice {
+func Lookups(f Findings) []Notice {
 	var lines []string
-	for _, id := range p.Desired.Rendered.Missed {
-		if slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == id }) {
+	for _, id := range f.Preview.Desired.Rendered.Missed {
+		if slices.ContainsFunc(f.Changes, func(change *decide.Change) bool { return change.ID == id }) {
 			continue // Charts commonly look up their own objects, to keep what the cluster has filled in.
 		}
-		if creator := tracker.ForeignGainer(moves.ObjectOf(p.Baseline.Owner, id)); creator != "" {
+		if creator := f.Peers.Moves.ForeignGainer(moves.ObjectOf(f.Preview.Baseline.Owner, id)); creator != "" {
 			lines = append(lines, fmt.Sprintf(" %s   component %s creates it", id, moves.ComponentOf(creator)))
 		}
 	}

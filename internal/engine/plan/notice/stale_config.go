@@ -3,7 +3,6 @@ package notice
 import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -16,13 +15,14 @@ var topicStaleConfig = &topic{
 
 // StaleConfig names the workloads that rely on a random or timed annotation to get a changed ConfigMap or Secret,
 // if the plan could not generate that annotation again.
-func StaleConfig(p preview.Preview, changes []*decide.Change) (notices []Notice) {
+func StaleConfig(f Findings) (notices []Notice) {
+	p := f.Preview
 	// Without generated values, there is no such annotation. In a create, all pods start with the new configuration.
 	if len(p.Desired.Rendered.Generated) == 0 || p.Baseline.IsCreate() {
 		return nil
 	}
 
-	for _, change := range changes {
+	for _, change := range f.Changes {
 		// New pods read the new configuration anyway, so the notice is for workloads that keep their running ones.
 		getsNewPods := change.Live == nil || change.Hook != nil || change.Action() == decide.Recreate
 		if getsNewPods || !p.KeepsRunningPods(change.Want) {

@@ -175,6 +175,17 @@ func (all Fates) For(reason Reason) Fates {
 	return all.Where(func(fate *Fate) bool { return fate.Reason == reason })
 }
 
+// Deleted returns the objects that are deleted, and not those that stay.
+func (all Fates) Deleted() map[object.ID]bool {
+	deleted := map[object.ID]bool{}
+	for _, fate := range all {
+		if !fate.Stays() {
+			deleted[fate.Item.ID] = true
+		}
+	}
+	return deleted
+}
+
 // ByKey returns the fates by the keys of their objects.
 func (all Fates) ByKey() map[string]*Fate {
 	byKey := make(map[string]*Fate, len(all))

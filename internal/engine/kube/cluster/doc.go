@@ -27,7 +27,7 @@
 //   - Which data depends on an object? data_owners.go, pvc_lists.go.
 //   - How does a wait work? await.go, mirror.go, watch.go. informer.go decides when it reads again instead of
 //     trusting its watch.
-//   - What does an error mean? errors.go, refused_fields.go, unreadable.go.
+//   - What does an error mean? errors.go, refusal_causes.go, refused_fields.go, unreadable.go.
 //   - Is a request repeated, and how long may it take? retry.go, outage.go, timeout.go, throttle.go.
 //   - What may the user do, and what has the server warned of? access.go, warnings.go.
 package cluster

@@ -26,20 +26,6 @@
 // Without permission to write the record, a changed component gets one warning, instead of one for each
 // permission. Without a dry run, a refresh shows the fields that others have changed or removed as drift.
 //
-// # Pods that will not start
-//
-// The plan tries no Pod in a namespace that does not exist yet. It also stays silent in these cases:
-//
-//   - A component of the run creates or changes the object, the quota or the policy.
-//   - A custom resource or a Job names the object, so a program may create it. Routes of the Gateway API, and
-//     monitors and rules of Prometheus, do not count.
-//   - A role may create objects of that kind. If the values contain the name, the role must be a hook, or the
-//     name must also occur in a command, a variable, a role, a ConfigMap or a Secret.
-//   - The reference is optional, an image pull secret, or a volume that no container mounts.
-//   - The workload has no replicas, is suspended, or is known only at apply.
-//   - The user has no permission to read the object, or to create pods.
-//   - The API server or a webhook does not answer within 10 seconds.
-//
 // # Existing objects
 //
 // If the API server carries out no dry run, the plan reads the object and compares it. If that fails too, the
@@ -72,7 +58,7 @@
 //     stored.
 //   - Is data lost? losses.go, keep_data.go, deleted_owners.go.
 //   - Do pods lose or share a PVC? unmounted_pvcs.go, empty_volumes.go, reused_pvcs.go.
-//   - Will pods start? pods.go, pod_*.go.
-//   - Does a Service lose its pods or its load balancer? services.go, service_backends.go, load_balancers.go.
+//   - Will pods start? Package pods.
+//   - Does a Service lose its pods or its load balancer? Package services.
 //   - Can the dependencies be met? depends_on.go, dependencies.go.
 package check

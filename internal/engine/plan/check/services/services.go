@@ -1,4 +1,4 @@
-package check
+package services
 
 import (
 	"context"
@@ -9,39 +9,40 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check/pods"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// droppedPods names the Services that have ready pods now, and will have none because a selector, a label or the name
+// DroppedPods names the Services that have ready pods now, and will have none because a selector, a label or the name
 // of a port changes. Only such a change makes it list the pods. If that fails, it says nothing.
-func droppedPods(ctx context.Context, f *findings) (notices []notice.Notice) {
+func DroppedPods(ctx context.Context, f notice.Findings) (notices []notice.Notice) {
 	// A stop or a replacement ends all pods anyway, and unknown names leave open which objects stay.
-	if f.request.Preview.Component.Stopped || f.request.Preview.Planned.UnknownNames || f.request.Replaced {
+	if f.Preview.Component.Stopped || f.Preview.Planned.UnknownNames || f.Replaced {
 		return nil
 	}
 
 	// These are the existing Services whose new content is known, by namespace.
 	services := map[string][]*decide.Change{}
-	for _, change := range f.changeSet.Changes {
-		if traffic.IsService(change.ID) && change.Live != nil && !f.request.Preview.Desired.UsesUnknown[change.Key] {
+	for _, change := range f.Changes {
+		if traffic.IsService(change.ID) && change.Live != nil && !f.Preview.Desired.UsesUnknown[change.Key] {
 			services[change.ID.Namespace] = append(services[change.ID.Namespace], change)
 		}
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, f.checker.Access.ReadTimeout)
+	ctx, cancel := context.WithTimeout(ctx, f.Access.ReadTimeout)
 	defer cancel()
 	for _, namespace := range slices.Sorted(maps.Keys(services)) {
-		notices = append(notices, f.droppedPodsIn(ctx, namespace, services[namespace])...)
+		notices = append(notices, droppedPodsIn(ctx, f, namespace, services[namespace])...)
 	}
 	return notices
 }
 
-// droppedPodsIn does the work of [droppedPods] for the existing Services of one namespace.
-func (f *findings) droppedPodsIn(
-	ctx context.Context, namespace string, services []*decide.Change,
+// droppedPodsIn does the work of [DroppedPods] for the existing Services of one namespace.
+func droppedPodsIn(
+	ctx context.Context, f notice.Findings, namespace string, services []*decide.Change,
 ) (notices []notice.Notice) {
-	all := f.backendsIn(namespace)
+	all := backendsIn(f, namespace)
 	var atRisk []serviceUpdate
 	for _, change := range services {
 		// A port is at risk if the Service demands more of its pods, or if the pods lose a label or a port.
@@ -57,13 +58,13 @@ func (f *findings) droppedPodsIn(
 		return nil
 	}
 
-	pods, err := diagnosis.ListPods(ctx, f.checker.Access, namespace, "")
+	pods, err := diagnosis.ListPods(ctx, f.Access, namespace, "")
 	if err != nil {
 		return nil
 	}
 
 	all.addPods(pods)
-	prefix := f.checker.Access.Options.AnnotationPrefix
+	prefix := f.Access.Options.AnnotationPrefix
 	for _, u := range atRisk {
 		notices = append(notices, notice.DroppedPods(u.service.ID, u.worstGap(), prefix)...)
 	}
@@ -73,7 +74,7 @@ func (f *findings) droppedPodsIn(
 // serviceUpdate follows the ports of one Service through an apply.
 type serviceUpdate struct {
 	*backends
-	findings *findings
+	findings notice.Findings
 	service  *decide.Change
 	// switches are the ports at risk, each with its route before (From) and after (To) the update. A route is what a
 	// port demands of a pod: the selector, and the name of the target port.
@@ -158,7 +159,7 @@ func (u serviceUpdate) endWithoutRollout(s traffic.Switch) notice.GapEnd {
 func (u serviceUpdate) waitsFor(other *decide.Change) bool {
 	isLater := u.service.Policies.ApplyOrder > other.Policies.ApplyOrder ||
 		slices.Contains(u.service.Policies.DependsOn, other.ID)
-	return isLater && decide.NeedsWait(u.findings.request.Preview.Component, other)
+	return isLater && decide.NeedsWait(u.findings.Preview.Component, other)
 }
 
 // orderWithoutGap returns the apply-order after the rollouts that the ports need. It is nil unless the apply waits for
@@ -170,7 +171,7 @@ func (u serviceUpdate) orderWithoutGap(switches []traffic.Switch) *int {
 			continue
 		}
 		// A later wave only helps if the apply waits for this workload. It may not wait for one that runs as a hook.
-		if b.change.Hook != nil || !decide.NeedsWait(u.findings.request.Preview.Component, b.change) {
+		if b.change.Hook != nil || !decide.NeedsWait(u.findings.Preview.Component, b.change) {
 			return nil
 		}
 
@@ -178,7 +179,7 @@ func (u serviceUpdate) orderWithoutGap(switches []traffic.Switch) *int {
 	}
 
 	// The new order must not put the Service behind an object that depends on it.
-	isNeededEarlier := slices.ContainsFunc(u.findings.changeSet.Changes, func(other *decide.Change) bool {
+	isNeededEarlier := slices.ContainsFunc(u.findings.Changes, func(other *decide.Change) bool {
 		return other.Policies.ApplyOrder < order && slices.Contains(other.Policies.DependsOn, u.service.ID)
 	})
 	dropsEarlier := slices.ContainsFunc(switches, func(s traffic.Switch) bool { return !u.lastsUntilPrune(s.From) })
@@ -205,7 +206,7 @@ func (u serviceUpdate) lastsUntilPrune(route traffic.Route) bool {
 
 // mayInterrupt reports whether the rollout of a workload can itself leave a route without a pod.
 func (u serviceUpdate) mayInterrupt(b *backend, route traffic.Route) bool {
-	p := u.findings.request.Preview
+	p := u.findings.Preview
 	key := b.change.Key
 	if b.change.Action() == decide.Keep {
 		return false
@@ -227,5 +228,5 @@ func (u serviceUpdate) mayInterrupt(b *backend, route traffic.Route) bool {
 	// The manifests do not show that a route has only one pod, as with an autoscaler or the leader of a database.
 	// That pod ends first, unless the workload starts an extra one before.
 	reached := slices.DeleteFunc(slices.Clone(b.ready), func(pod traffic.Pod) bool { return !route.Reaches(pod) })
-	return len(reached) == 1 && !needsRoomForExtraPod(b.change)
+	return len(reached) == 1 && !pods.NeedsRoomForExtraPod(b.change)
 }

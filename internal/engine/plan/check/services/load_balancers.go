@@ -1,63 +1,66 @@
-package check
+package services
 
 import (
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
-// lostLoadBalancers names the Services whose load balancers the apply ends. A cloud releases the address with its
+// LostLoadBalancers names the Services whose load balancers the apply ends. A cloud releases the address with its
 // load balancer, and a revert does not bring it back.
-func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notice) {
-	base := f.request.Preview.Baseline
+//
+// unwanted are the live objects with the reconcile policy absent.
+func LostLoadBalancers(ctx context.Context, f notice.Findings, unwanted []*unstructured.Unstructured) (notices []notice.Notice) {
+	base := f.Preview.Baseline
 	switch {
-	case f.request.Replaced && base.Record == nil:
+	case f.Replaced && base.Record == nil:
 		// The record of the replaced component is lost, and the next case needs it.
-		return f.unrecordedLoadBalancers(ctx)
-	case f.request.Replaced:
+		return unrecordedLoadBalancers(ctx, f)
+	case f.Replaced:
 		// A replacement deletes the Services of the old component, also those that the new one has.
-		return f.deletedLoadBalancers(leave.InDestroy(base.Record.Inventory), notice.ServiceReplaced)
+		return deletedLoadBalancers(f, leave.InDestroy(base.Record.Inventory), notice.ServiceReplaced)
 	case base.CreateFindsRecord() && !record.IsComplete(base.Record):
 		return nil // Nobody uses the address of a failed first installation yet.
 	}
 
-	for _, change := range f.changeSet.Changes {
+	for _, change := range f.Changes {
 		switch {
 		case !traffic.HasLoadBalancer(change.Live):
 			// The object is no Service whose load balancer has an address.
 		case change.Action() == decide.Recreate:
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceRecreated))
-		case f.getsAnotherType(change):
+		case getsAnotherType(f, change):
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceRetyped))
 		}
 	}
 
-	// The unwanted objects have the reconcile policy absent.
-	for _, unwanted := range f.unwanted.deleted {
-		if traffic.HasLoadBalancer(unwanted.Live) {
-			notices = append(notices, notice.LoadBalancerEnds(unwanted.Removal.Item.ID, notice.ServiceDeleted))
+	for _, live := range unwanted {
+		if traffic.HasLoadBalancer(live) {
+			notices = append(notices, notice.LoadBalancerEnds(object.IDOf(live), notice.ServiceDeleted))
 		}
 	}
 
 	// While the names of objects are unknown, a Service that seems to be removed may stay.
-	if f.request.Preview.Planned.UnknownNames {
+	if f.Preview.Planned.UnknownNames {
 		return notices
 	}
-	return append(notices, f.deletedLoadBalancers(f.changeSet.Removals, notice.ServiceDeleted)...)
+	return append(notices, deletedLoadBalancers(f, f.Removals, notice.ServiceDeleted)...)
 }
 
 // deletedLoadBalancers names the Services with a load balancer that the removals delete.
-func (f *findings) deletedLoadBalancers(removals leave.Fates, why notice.BalancerEnd) (notices []notice.Notice) {
+func deletedLoadBalancers(f notice.Findings, removals leave.Fates, why notice.BalancerEnd) (notices []notice.Notice) {
 	for _, removal := range removals {
-		if !removal.Stays() && traffic.HasLoadBalancer(f.live[removal.Item.ID]) {
+		if !removal.Stays() && traffic.HasLoadBalancer(f.Live[removal.Item.ID]) {
 			notices = append(notices, notice.LoadBalancerEnds(removal.Item.ID, why))
 		}
 	}
@@ -66,13 +69,13 @@ func (f *findings) deletedLoadBalancers(removals leave.Fates, why notice.Balance
 
 // getsAnotherType reports whether the update of a load balancer is known to change its type. The placeholder of an
 // unknown variable is not a type.
-func (f *findings) getsAnotherType(change *decide.Change) bool {
+func getsAnotherType(f notice.Findings, change *decide.Change) bool {
 	switch traffic.TypeOf(send.ContentAfter(change)) {
 	case corev1.ServiceTypeClusterIP, corev1.ServiceTypeNodePort, corev1.ServiceTypeExternalName:
 		return true
 	case "":
 		// The manifest sets no type. Somebody may have exposed the Service with kubectl patch, which the update undoes.
-		return !send.KeepsField(f.checker.Access, change, fields.PathOf("/spec/type"))
+		return !send.KeepsField(f.Access, change, fields.PathOf("/spec/type"))
 	default:
 		return false
 	}
@@ -80,8 +83,8 @@ func (f *findings) getsAnotherType(change *decide.Change) bool {
 
 // unrecordedLoadBalancers names the load balancers of a replaced component whose record is lost. The new manifests
 // stand in for its inventory. Each Service is read by name, because such a plan has listed no objects.
-func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notice.Notice) {
-	for _, change := range f.changeSet.Changes {
+func unrecordedLoadBalancers(ctx context.Context, f notice.Findings) (notices []notice.Notice) {
+	for _, change := range f.Changes {
 		isReplacedService := traffic.IsService(change.ID) && change.Action() == decide.Create
 		outlivesComponent := record.ItemOf(change.Want).DeletePolicy.Orphans(true)
 		if !isReplacedService || outlivesComponent {
@@ -89,7 +92,7 @@ func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notic
 		}
 
 		// The dry run reports an object that cannot be read.
-		live, _ := f.checker.Access.Get(ctx, change.Type, change.ID)
+		live, _ := f.Access.Get(ctx, change.Type, change.ID)
 		if traffic.HasLoadBalancer(live) {
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceReplaced))
 		}

@@ -1,4 +1,4 @@
-package check
+package pods
 
 import (
 	"maps"
@@ -14,7 +14,7 @@ import (
 // prunedRequirementsOf returns the Secrets, ConfigMaps and accounts that the apply prunes, although the pods of a
 // workload require them. For example, the user sets existingSecret to the Secret that the chart has rendered so far.
 // The running pods do not notice, so the apply succeeds.
-func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Change) (ids []object.ID) {
+func (c *checker) prunedRequirementsOf(p preview.Preview, change *decide.Change) (ids []object.ID) {
 	_, isWorkload := object.PodTemplateAt(change.ID.GroupKind())
 	// A Job or a Pod (a task) does not keep starting new pods.
 	isLastingOwnWorkload := isWorkload && !change.IsTask() && !change.IsOwnedByOthers()
@@ -45,11 +45,11 @@ func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Chan
 }
 
 // prunedReasons names the pruned requirements of a trial that no other component provides.
-func (c *podChecker) prunedReasons(t *podTrial) (reasons []string) {
+func (c *checker) prunedReasons(t *trial) (reasons []string) {
 	for _, id := range t.pruned {
 		if !c.othersProvide(id) {
 			reasons = append(reasons, "the apply deletes "+id.String()+". To keep it, first run:",
-				fault.OrphanCommand(id, c.owners.Access.Options.AnnotationPrefix))
+				fault.OrphanCommand(id, c.Access.Options.AnnotationPrefix))
 		}
 	}
 	return reasons
@@ -57,10 +57,10 @@ func (c *podChecker) prunedReasons(t *podTrial) (reasons []string) {
 
 // prunedBy returns the existing objects that leave the manifests and are deleted. No annotation saves one that is
 // terminating.
-func prunedBy(f *findings) map[object.ID]bool {
-	pruned := deletedBy(f.existingRemovals)
+func prunedBy(f Input) map[object.ID]bool {
+	pruned := f.ExistingRemovals.Deleted()
 	maps.DeleteFunc(pruned, func(id object.ID, _ bool) bool {
-		return f.live[id] == nil || f.live[id].GetDeletionTimestamp() != nil
+		return f.Live[id] == nil || f.Live[id].GetDeletionTimestamp() != nil
 	})
 	return pruned
 }

@@ -1,4 +1,4 @@
-package check
+package services
 
 import (
 	"cmp"
@@ -13,6 +13,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check/pods"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
 // backend is a workload of the component, as Services see it.
@@ -43,29 +45,29 @@ type backends struct {
 
 // backendsIn returns the component's workloads in a namespace. It sends no request, so the result has no pods yet;
 // see [backends.addPods].
-func (f *findings) backendsIn(namespace string) *backends {
+func backendsIn(f notice.Findings, namespace string) *backends {
 	all := &backends{}
-	for _, change := range f.changeSet.Changes {
+	for _, change := range f.Changes {
 		isWorkload := traffic.IsWorkload(change.ID)
 		switch {
 		case change.ID.Namespace != namespace, change.Hook != nil && change.IsTask(), change.IsSkippedHook():
 			// A Service selects only in its namespace, and the pods of a hook's Job do not last.
 		case isWorkload && !change.IsOwnedByOthers():
-			b := f.backendOf(change)
+			b := backendOf(f, change)
 			all.workloads = append(all.workloads, b)
 			// An unknown image leaves the labels as they are, but the placeholder of an unknown label differs.
-			if f.request.Preview.Desired.UsesUnknown[change.Key] && !b.before.Equal(b.after) {
+			if f.Preview.Desired.UsesUnknown[change.Key] && !b.before.Equal(b.after) {
 				all.unknown = true
 			}
-		case change.Action() != decide.Keep && (isWorkload || mayCreateObjects(change.ID.GroupKind())):
+		case change.Action() != decide.Keep && (isWorkload || pods.MayCreateObjects(change.ID.GroupKind())):
 			// The manifest does not tell the pods of somebody else's workload, or of an operator's custom resource.
 			all.opaque = append(all.opaque, change)
 		}
 	}
 
-	for _, removal := range f.changeSet.Removals {
+	for _, removal := range f.Removals {
 		id := removal.Item.ID
-		live := f.live[id]
+		live := f.Live[id]
 		isPruned := live != nil && !removal.Stays()
 		if isPruned && id.Namespace == namespace && traffic.IsWorkload(id) {
 			all.workloads = append(all.workloads, &backend{live: live, before: traffic.TemplateOf(id, live.Object)})
@@ -75,7 +77,7 @@ func (f *findings) backendsIn(namespace string) *backends {
 }
 
 // backendOf describes the pods of a workload before and after its change.
-func (f *findings) backendOf(change *decide.Change) *backend {
+func backendOf(f notice.Findings, change *decide.Change) *backend {
 	content := send.ContentAfter(change)
 	b := &backend{
 		change: change,
@@ -90,7 +92,7 @@ func (f *findings) backendOf(change *decide.Change) *backend {
 	}
 
 	b.before = traffic.TemplateOf(change.ID, change.Live.Object)
-	if prior, err := object.DecodeCanonical(f.request.Preview.Baseline.PriorObjects()[change.Key]); err == nil {
+	if prior, err := object.DecodeCanonical(f.Preview.Baseline.PriorObjects()[change.Key]); err == nil {
 		// What a webhook has added to the template is in no manifest, and stays.
 		b.after = b.before.Without(traffic.TemplateOf(change.ID, prior)).With(b.after)
 	}

@@ -1,4 +1,4 @@
-package check
+package pods
 
 import (
 	"slices"
@@ -23,8 +23,8 @@ var passiveKinds = map[string][]string{
 	"monitoring.coreos.com": {"ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig", "PrometheusRule"},
 }
 
-// mayCreateObjects reports whether an operator may create other objects for those of a kind.
-func mayCreateObjects(kind schema.GroupKind) bool {
+// MayCreateObjects reports whether an operator may create other objects for those of a kind.
+func MayCreateObjects(kind schema.GroupKind) bool {
 	return !object.IsBuiltin(kind.Group) && !slices.Contains(passiveKinds[kind.Group], kind.Kind)
 }
 
@@ -39,7 +39,7 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 	_, isWorkload := object.PodTemplateAt(kind)
 
 	switch {
-	case mayCreateObjects(kind):
+	case MayCreateObjects(kind):
 		// An operator gets the name, as for a certificate, or derives it from that of the instance.
 		if !inNamespace {
 			return false

@@ -1,4 +1,4 @@
-package check
+package pods
 
 import (
 	"cmp"
@@ -15,17 +15,17 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// podTrial is the check of one pod template.
-type podTrial struct {
+// trial is the check of one pod template.
+type trial struct {
 	change *decide.Change
 	// pod is nil if the change starts no pods of another template. Only pruned matters then.
 	pod *corev1.Pod
@@ -41,47 +41,34 @@ type podTrial struct {
 	omitted []string
 }
 
-// podChecker finds out why the pods of one component would not start.
-type podChecker struct {
-	owners           *owners
-	changes          []*decide.Change
-	toRemove         leave.Fates
-	pruned           map[object.ID]bool
-	absentNamespaces sets.Set[string]
+// checker finds out why the pods of one component would not start.
+type checker struct {
+	Input
+	changes []*decide.Change
+	pruned  map[object.ID]bool
 	// lookedUp are the required objects whose existence is known. A missing one is nil.
 	lookedUp session.Map[object.ID, *unstructured.Unstructured]
 }
 
-// podsWontStart returns a notice for each workload whose new pods would not start in the cluster as the run leaves it.
+// WontStart returns a notice for each workload whose new pods would not start in the cluster as the run leaves it.
 //
 // The API server accepts a workload even if none of its pods can start. So a plan tries a Pod of each new or changed
 // template in a dry run, and reads the objects that it requires. All these requests are sent at the same time. An
 // answer that proves nothing, such as a missing permission, gives no warning.
-func podsWontStart(ctx context.Context, f *findings) (notices []notice.Notice) {
-	p := f.request.Preview
+func WontStart(ctx context.Context, f Input) (notices []notice.Notice) {
+	p := f.Preview
 	if p.Planned.UnknownNames {
 		return nil // A required object may be one of those whose names are known only at apply.
 	}
 
-	c := &podChecker{
-		owners: &owners{
-			Checker:        f.checker,
-			ComponentFacts: ComponentFacts{Baseline: p.Baseline},
-			options:        f.request.Options,
-			replaced:       f.request.Replaced,
-		},
-		changes:          slices.Concat(f.changeSet.Changes, f.changeSet.Awaited),
-		toRemove:         f.toRemove,
-		pruned:           prunedBy(f),
-		absentNamespaces: f.absentNamespaces,
-	}
+	c := &checker{Input: f, changes: slices.Concat(f.Changes, f.Awaited), pruned: prunedBy(f)}
 
-	var trials []*podTrial
-	for _, change := range f.changeSet.Changes {
-		t := &podTrial{change: change, pod: newPodOf(p, change), pruned: c.prunedRequirementsOf(p, change)}
+	var trials []*trial
+	for _, change := range f.Changes {
+		t := &trial{change: change, pod: newPodOf(p, change), pruned: c.prunedRequirementsOf(p, change)}
 		if t.pod != nil {
 			t.required = requirementsOf(t.pod, c.changes, p.Inputs.Values)
-			t.late = lateRequirementsOf(p, t, f.changeSet.Changes)
+			t.late = lateRequirementsOf(p, t, f.Changes)
 		}
 
 		if t.pod != nil || len(t.pruned) > 0 {
@@ -91,11 +78,11 @@ func podsWontStart(ctx context.Context, f *findings) (notices []notice.Notice) {
 
 	c.sendRequests(ctx, trials)
 	// Another component may provide what is missing. Wait for their plans only if there is something to warn of.
-	if !slices.ContainsFunc(trials, func(t *podTrial) bool { return len(c.reasons(t, p)) > 0 }) {
+	if !slices.ContainsFunc(trials, func(t *trial) bool { return len(c.reasons(t, p)) > 0 }) {
 		return nil
 	}
 
-	c.owners.awaitPlans(ctx)
+	c.AwaitPlans(ctx)
 	for _, t := range trials {
 		notices = append(notices, notice.PodsWontStart(t.change.ID, c.reasons(t, p))...)
 	}
@@ -120,9 +107,9 @@ func newPodOf(p preview.Preview, change *decide.Change) *corev1.Pod {
 	// and is updated in place.
 	if change.Action() == decide.Update && change.Live != nil && object.PodOf(change.Live) != nil {
 		pointer, _ := object.PodTemplateAt(change.ID.GroupKind())
-		before := p.Baseline.PriorObjects()[change.Key]
-		after := p.Planned.Objects[change.Key]
-		if pointer == "" || reflect.DeepEqual(valueInStateJSON(before, pointer), valueInStateJSON(after, pointer)) {
+		before, _ := jsonvalue.ValueAt(jsonvalue.Object(p.Baseline.PriorObjects()[change.Key]), pointer)
+		after, _ := jsonvalue.ValueAt(jsonvalue.Object(p.Planned.Objects[change.Key]), pointer)
+		if pointer == "" || reflect.DeepEqual(before, after) {
 			return nil
 		}
 	}
@@ -132,11 +119,11 @@ func newPodOf(p preview.Preview, change *decide.Change) *corev1.Pod {
 }
 
 // sendRequests sends the requests of all trials. It does not wait long, because webhooks for pods can be slow or down.
-func (c *podChecker) sendRequests(ctx context.Context, trials []*podTrial) {
-	ctx, cancel := context.WithTimeout(ctx, c.owners.Access.ReadTimeout)
+func (c *checker) sendRequests(ctx context.Context, trials []*trial) {
+	ctx, cancel := context.WithTimeout(ctx, c.Access.ReadTimeout)
 	defer cancel()
 	var group parallel.Group
-	group.SetLimit(c.owners.Access.Options.Workers)
+	group.SetLimit(c.Access.Options.Workers)
 
 	// ids are the objects to read. Several workloads can require the same one.
 	ids := sets.New[object.ID]()
@@ -154,7 +141,7 @@ func (c *podChecker) sendRequests(ctx context.Context, trials []*podTrial) {
 		}
 
 		// A standalone Pod has had its dry run like any object. In a missing namespace, no Pod can be tried.
-		if t.pod != nil && t.change.ID.GroupKind() != object.PodKind && !c.absentNamespaces.Has(t.pod.Namespace) {
+		if t.pod != nil && t.change.ID.GroupKind() != object.PodKind && !c.AbsentNamespaces.Has(t.pod.Namespace) {
 			group.Go(func() error { c.tryPod(ctx, t); return nil })
 		}
 	}
@@ -167,23 +154,23 @@ func (c *podChecker) sendRequests(ctx context.Context, trials []*podTrial) {
 }
 
 // lookFor reads a required object into lookedUp. After an error, it stores nothing, so that there is no warning.
-func (c *podChecker) lookFor(ctx context.Context, id object.ID) {
-	if c.absentNamespaces.Has(id.Namespace) {
+func (c *checker) lookFor(ctx context.Context, id object.ID) {
+	if c.AbsentNamespaces.Has(id.Namespace) {
 		c.lookedUp.Store(id, nil)
 		return
 	}
-	served, err := c.owners.Access.Cluster.Catalog.TypeFor(ctx, id.GroupKind().WithVersion("v1"))
+	served, err := c.Access.Cluster.Catalog.TypeFor(ctx, id.GroupKind().WithVersion("v1"))
 	if err != nil {
 		return
 	}
-	if live, err := c.owners.Access.Get(ctx, served, id); err == nil {
+	if live, err := c.Access.Get(ctx, served, id); err == nil {
 		c.lookedUp.Store(id, live)
 	}
 }
 
 // tryPod creates a Pod in a dry run. Admission stops at the first missing object, so the Pod names none that the
 // run creates.
-func (c *podChecker) tryPod(ctx context.Context, t *podTrial) {
+func (c *checker) tryPod(ctx context.Context, t *trial) {
 	pod := t.pod.DeepCopy()
 	for _, required := range object.RequiredBy(pod) {
 		isCreatedByApply := slices.ContainsFunc(c.changes, func(own *decide.Change) bool {
@@ -209,9 +196,9 @@ func (c *podChecker) tryPod(ctx context.Context, t *podTrial) {
 	}
 
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(pod)
-	access := c.owners.Access
-	key := c.owners.DryRuns.Key(c.owners.ClusterID, access.Account.User(), "pod of", t.change.ID.String(), t.change.Content)
-	if err != nil || c.owners.DryRuns.Knows(key) {
+	access := c.Access
+	key := c.DryRuns.Key(c.Preview.Baseline.ClusterID, access.Account.User(), "pod of", t.change.ID.String(), t.change.Content)
+	if err != nil || c.DryRuns.Knows(key) {
 		return
 	}
 
@@ -221,7 +208,7 @@ func (c *podChecker) tryPod(ctx context.Context, t *podTrial) {
 	// the API server checks the name only after admission.
 	switch reason := cluster.ReasonOf(err); {
 	case err == nil, reason == cluster.Conflict:
-		c.owners.DryRuns.Add(key)
+		c.DryRuns.Add(key)
 	case cluster.LacksDryRun(err):
 		// A webhook that supports no dry run says nothing about the Pod.
 	case reason == cluster.Denied, reason == cluster.Invalid && !sharesPodSpec(access, t.change):
@@ -231,7 +218,7 @@ func (c *podChecker) tryPod(ctx context.Context, t *podTrial) {
 }
 
 // reasons says why the pods of a trial would not start, as far as the run is planned by now.
-func (c *podChecker) reasons(t *podTrial, p preview.Preview) (reasons []string) {
+func (c *checker) reasons(t *trial, p preview.Preview) (reasons []string) {
 	reasons = c.prunedReasons(t)
 	refusal := c.refusalOf(t)
 
@@ -243,7 +230,7 @@ func (c *podChecker) reasons(t *podTrial, p preview.Preview) (reasons []string) 
 			continue
 		}
 
-		if reason := late.reason(live, p.Waves(), c.owners.Access.Options.AnnotationPrefix); reason != "" {
+		if reason := late.reason(live, p.Waves(), c.Access.Options.AnnotationPrefix); reason != "" {
 			reasons = append(reasons, reason)
 		}
 	}
@@ -259,7 +246,7 @@ func (c *podChecker) reasons(t *podTrial, p preview.Preview) (reasons []string) 
 
 		if live == nil {
 			reasons = append(reasons, required.ID.String()+" does not exist")
-			if messageConcerns(refusal, t.pod.Namespace, required.ID) {
+			if cluster.MessageConcerns(refusal, t.pod.Namespace, required.ID) {
 				// The refusal would only repeat that.
 				refusal = ""
 			}
@@ -291,24 +278,24 @@ func missingKeys(live *unstructured.Unstructured, keys []string) []string {
 }
 
 // othersProvide reports whether another component of the run writes an object, or a custom resource that may bring it.
-func (c *podChecker) othersProvide(id object.ID) bool {
-	return slices.ContainsFunc(c.owners.otherChanges(), func(other otherChange) bool {
+func (c *checker) othersProvide(id object.ID) bool {
+	return slices.ContainsFunc(c.Others(), func(other OtherChange) bool {
 		// An operator creates objects in the namespace of its custom resource, or names them after it.
-		related := other.id.Namespace == id.Namespace || strings.Contains(id.Name, other.id.Name)
-		mayBring := mayCreateObjects(other.id.GroupKind()) && related
-		provides := other.id == id || mayBring
-		return !other.deleted && provides
+		related := other.ID.Namespace == id.Namespace || strings.Contains(id.Name, other.ID.Name)
+		mayBring := MayCreateObjects(other.ID.GroupKind()) && related
+		provides := other.ID == id || mayBring
+		return !other.Deleted && provides
 	})
 }
 
 // refusalOf returns the words with which the API server refuses the Pod of a trial. They are empty if the run may
 // end the refusal, or if the real pods may not get it.
-func (c *podChecker) refusalOf(t *podTrial) string {
+func (c *checker) refusalOf(t *trial) string {
 	if t.refusal == nil {
 		return ""
 	}
 
-	message := c.owners.Access.ServerText(t.change.ID, t.refusal)
+	message := c.Access.ServerText(t.change.ID, t.refusal)
 	message = strings.TrimPrefix(message, `pods "`+t.pod.Name+`" is forbidden: `)
 	message = strings.TrimPrefix(message, `Pod "`+t.pod.Name+`" is invalid: `)
 
@@ -322,23 +309,23 @@ func (c *podChecker) refusalOf(t *podTrial) string {
 
 	// A full quota matters only if the pod does not fit in its predecessor's place (a shortage), or has to start
 	// beside it. The manifest does not tell the pod's size if another tool also sets fields of the pod spec.
-	isOfQuota := exceedsQuota(t.refusal)
+	isOfQuota := cluster.ExceedsQuota(t.refusal)
 	quotaShortage := noShortage
-	if isOfQuota && !sharesPodSpec(c.owners.Access, t.change) {
+	if isOfQuota && !sharesPodSpec(c.Access, t.change) {
 		quotaShortage = shortageOf(cluster.Message(t.refusal, false), t.change.Live, t.change.Object)
 	}
-	if isOfQuota && quotaShortage == noShortage && !needsRoomForExtraPod(t.change) {
+	if isOfQuota && quotaShortage == noShortage && !NeedsRoomForExtraPod(t.change) {
 		return ""
 	}
 
 	// Stay silent if the run changes something that may end the refusal.
-	for _, other := range append(c.owners.otherChanges(), c.ownChanges(t.change, quotaShortage)...) {
-		_, isWorkload := object.PodTemplateAt(other.id.GroupKind())
+	for _, other := range append(c.Others(), c.ownChanges(t.change, quotaShortage)...) {
+		_, isWorkload := object.PodTemplateAt(other.ID.GroupKind())
 		// Another workload may free a part of the quota. That cannot help a pod that is larger than the whole quota.
-		makesRoom := isOfQuota && quotaShortage != exceedsAll && isWorkload && other.id.Namespace == t.pod.Namespace
+		makesRoom := isOfQuota && quotaShortage != exceedsAll && isWorkload && other.ID.Namespace == t.pod.Namespace
 		// Policies select namespaces by their labels.
-		isPodsNamespace := other.id == object.ID{Kind: "Namespace", Name: t.pod.Namespace}
-		if makesRoom || isPodsNamespace || messageConcerns(message, t.pod.Namespace, other.id) {
+		isPodsNamespace := other.ID == object.ID{Kind: "Namespace", Name: t.pod.Namespace}
+		if makesRoom || isPodsNamespace || cluster.MessageConcerns(message, t.pod.Namespace, other.ID) {
 			return ""
 		}
 	}
@@ -348,9 +335,9 @@ func (c *podChecker) refusalOf(t *podTrial) string {
 // ownChanges returns the component's other writes and deletions that may end the refusal of a workload's Pod. A new
 // workload cannot. quotaShortage says whether the pod has outgrown a quota. A workload that keeps its requests and
 // limits, as with a new image, makes no room for such a pod.
-func (c *podChecker) ownChanges(besides *decide.Change, quotaShortage shortage) (all []otherChange) {
-	for id := range deletedBy(c.toRemove) {
-		all = append(all, otherChange{id: id, deleted: true})
+func (c *checker) ownChanges(besides *decide.Change, quotaShortage shortage) (all []OtherChange) {
+	for id := range c.ToRemove.Deleted() {
+		all = append(all, OtherChange{ID: id, Deleted: true})
 	}
 	for _, change := range c.changes {
 		_, isWorkload := object.PodTemplateAt(change.ID.GroupKind())
@@ -358,14 +345,14 @@ func (c *podChecker) ownChanges(besides *decide.Change, quotaShortage shortage) 
 		freesNothing := quotaShortage != noShortage && isWorkload && keepsAmounts(change.Live, change.Object)
 		mayEndRefusal := change.Action() != decide.Keep && !isNewWorkload && !freesNothing
 		if change != besides && mayEndRefusal {
-			all = append(all, otherChange{id: change.ID})
+			all = append(all, OtherChange{ID: change.ID})
 		}
 	}
 	return all
 }
 
-// needsRoomForExtraPod reports whether a workload starts a new pod now, before it deletes a former one.
-func needsRoomForExtraPod(change *decide.Change) bool {
+// NeedsRoomForExtraPod reports whether a workload starts a new pod now, before it deletes a former one.
+func NeedsRoomForExtraPod(change *decide.Change) bool {
 	if change.Live == nil {
 		// A new workload has no former pod. But a CronJob starts none until its schedule says so.
 		return change.ID.Kind != "CronJob"

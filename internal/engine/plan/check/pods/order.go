@@ -1,4 +1,4 @@
-package check
+package pods
 
 import (
 	"cmp"
@@ -81,7 +81,7 @@ type lateRequirement struct {
 
 // lateRequirementsOf returns the objects that the pods of a workload require, but that the apply writes only when
 // these pods are ready. Unless such an object exists already, the apply waits in vain.
-func lateRequirementsOf(p preview.Preview, t *podTrial, all []*decide.Change) (late []lateRequirement) {
+func lateRequirementsOf(p preview.Preview, t *trial, all []*decide.Change) (late []lateRequirement) {
 	awaited, written := turnOf(p, t.change, all)
 	if !written || !blocksLaterTurns(p.Component, t.change, awaited) {
 		return nil

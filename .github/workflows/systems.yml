@@ -13,8 +13,8 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 env:
-  # The latest patch of the older of the two versions that Go maintains. go.mod names the oldest one that works.
-  GO_VERSION: oldstable
+  # The latest patch of the minor version that go.mod names. make lint compares the two.
+  GO_VERSION: "1.27"
 
 jobs:
   macos:

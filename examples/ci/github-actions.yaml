@@ -43,7 +43,8 @@ jobs:
       - uses: open-policy-agent/setup-opa@v2
         with: { version: 1.17.0 }
       # Add the credentials of your backend to both jobs.
-      - run: ci/install.sh
+      # setup-go forbids other toolchains, but PROVIDER_COMMIT may need another version of Go.
+      - run: GOTOOLCHAIN='' ci/install.sh
       - name: Plan, report and check the policy
         run: ci/plan.sh
         env:

@@ -22,7 +22,8 @@ plan:
   script:
     - curl -fsSL -o /usr/local/bin/opa "https://github.com/open-policy-agent/opa/releases/download/v$OPA_VERSION/opa_linux_amd64_static"
     - chmod +x /usr/local/bin/opa
-    - ci/install.sh
+    # The image forbids other toolchains, but PROVIDER_COMMIT may need another version of Go.
+    - GOTOOLCHAIN='' ci/install.sh
     - ci/plan.sh
     - if [ -z "$CI_MERGE_REQUEST_IID" ]; then ci/seal.sh; fi
   after_script:

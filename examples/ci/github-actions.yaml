@@ -28,17 +28,17 @@ jobs:
       contents: read
       pull-requests: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { persist-credentials: false }
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with: { go-version: "1.27", cache: false }
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           key: provider-${{ runner.os }}-${{ env.PROVIDER_COMMIT }}
           path: |
             ~/go/pkg/mod
             ~/.cache/go-build
-      - uses: hashicorp/setup-terraform@v3
+      - uses: hashicorp/setup-terraform@v4
         with: { terraform_version: "${{ env.TERRAFORM_VERSION }}", terraform_wrapper: false }
       - uses: open-policy-agent/setup-opa@v2
         with: { version: 1.17.0 }
@@ -53,7 +53,7 @@ jobs:
         if: ${{ !cancelled() && hashFiles('report.md') != '' }}
         run: |
           cat report.md >>"$GITHUB_STEP_SUMMARY"
-          [ -z "$NUMBER" ] || gh pr comment "$NUMBER" --edit-last --create-if-none --body-file report.md
+          [ -z "$NUMBER" ] || ci/comment.sh "$NUMBER"
         env:
           GH_TOKEN: ${{ github.token }}
           NUMBER: ${{ github.event.pull_request.number }}
@@ -62,7 +62,7 @@ jobs:
         env:
           PLAN_KEY: ${{ secrets.PLAN_KEY }}
       - if: github.event_name == 'push'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with: { name: plan, path: plan.sealed, retention-days: 1, overwrite: true }
 
   apply:
@@ -72,11 +72,11 @@ jobs:
     # Give this environment required reviewers. They find the report in the summary of the run.
     environment: production
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { persist-credentials: false }
-      - uses: hashicorp/setup-terraform@v3
+      - uses: hashicorp/setup-terraform@v4
         with: { terraform_version: "${{ env.TERRAFORM_VERSION }}", terraform_wrapper: false }
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { name: plan }
       - run: ci/apply.sh
         env:

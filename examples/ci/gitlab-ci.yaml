@@ -35,6 +35,7 @@ plan:
   artifacts:
     when: always
     access: developer
+    # The latest plan only expires if the project does not "Keep artifacts from most recent successful jobs".
     expire_in: 1 day
     paths: [report.md, report.html, plan.sealed]
 

@@ -12,8 +12,9 @@ trap 'code=$?; rm -f plan.json; [ "$code" = 0 ] || rm -f plan.tfplan' EXIT
 trap 'exit 1' HUP INT TERM
 rm -f plan.tfplan report.md report.html
 
+# A deployment holds the lock of the state until its pods are ready.
 status=0
-terraform plan -json -input=false -out=plan.tfplan "$@" >plan.log || status=$?
+terraform plan -json -input=false -lock-timeout=30m -out=plan.tfplan "$@" >plan.log || status=$?
 
 set --
 if [ "$status" = 0 ]; then
@@ -46,7 +47,8 @@ fi
   print_verdicts 'The policy denies this plan' "$denials"
   print_verdicts 'The policy asks for a review' "$warnings"
 } >report.md
-room=$((65536 - $(wc -c <report.md)))
+# A comment on GitHub has at most 65536 characters, and the pipeline adds a line to recognize its own.
+room=$((65400 - $(wc -c <report.md)))
 component-report -log plan.log -limit "$room" "$@" >>report.md
 component-report -log plan.log -format html "$@" >report.html
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // The scripts of the shipped pipeline, below examples.
@@ -16,9 +17,9 @@ const (
 	applyScript = "ci/apply.sh"
 )
 
-// script runs a script of the examples as a job on a new machine. It has to end with an exit code.
+// scriptJob returns the folder of the story for one command: a script of the examples, as a job on a new machine.
 // The judge does not see the commands of a script.
-func (s *story) script(exitCode int, name string, args ...string) string {
+func (s *story) scriptJob(name string, args ...string) *tfcli.Dir {
 	s.Helper()
 	*s.last = lastPlan{}
 	programs := s.TempDir()
@@ -28,10 +29,16 @@ func (s *story) script(exitCode int, name string, args ...string) string {
 	s.succeeds(err)
 
 	job := s.dir.With("PATH="+programs+":"+os.Getenv("PATH"), "PLAN_KEY=key-of-the-pipeline", "TF_CLI_ARGS_apply=-no-color")
-	result, err := job.ObservedBy(nil).PreparedBy(func(cmd *exec.Cmd) {
+	return job.ObservedBy(nil).PreparedBy(func(cmd *exec.Cmd) {
 		cmd.Path = path
 		cmd.Args = append([]string{path}, args...)
-	}).Run(s.ctx)
+	})
+}
+
+// script runs a script of the examples, which has to end with an exit code.
+func (s *story) script(exitCode int, name string, args ...string) string {
+	s.Helper()
+	result, err := s.scriptJob(name, args...).Run(s.ctx)
 	s.succeeds(err)
 
 	said := strippedOfOverrides(result.Stdout + result.Stderr)

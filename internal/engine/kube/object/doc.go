@@ -10,7 +10,7 @@
 //
 //   - What names an object? id.go, kinds.go, scope.go, manifest.go.
 //   - How is a file read? decode.go, value.go, text.go, yaml_*.go.
-//   - What is the normal form, and what is hashed? normalise.go, digest.go.
+//   - What is the normal form, and what is hashed? normalise.go, digest.go, digest_quote.go.
 //   - What do the provider's and Helm's annotations say? annotation.go, hook.go.
 //   - What do workloads do? workload.go, autoscaler.go, volumes.go, ports.go.
 //   - What does a pod need? pod_needs.go, pod_start.go, config_read.go, overridden_variables.go.

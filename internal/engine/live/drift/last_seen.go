@@ -2,6 +2,7 @@ package drift
 
 import (
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -56,7 +57,12 @@ func (c Comparison) Version(hash string) string {
 // hashOf returns a keyed hash of a text about the live object. It includes the hash of the projection, the ignored
 // fields and the planned object, so that it no longer matches after an apply has changed one of them.
 func (c Comparison) hashOf(hash, seen string) string {
-	return object.KeyedHash(c.Key, fmt.Sprintf("%s\x00%q\x00%s\x00%s", hash, c.Item.Ignored, c.Item.Planned, seen))
+	var quoted []string
+	for _, pointer := range c.Item.Ignored {
+		quoted = append(quoted, object.QuoteForDigest(pointer))
+	}
+	ignored := strings.Join(quoted, " ")
+	return object.KeyedHash(c.Key, fmt.Sprintf("%s\x00[%s]\x00%s\x00%s", hash, ignored, c.Item.Planned, seen))
 }
 
 // comparablePart returns all of a live object that a comparison with the planned one could look at, without needing a

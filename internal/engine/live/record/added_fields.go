@@ -27,7 +27,11 @@ type AddedField struct {
 // SetMember returns the path element that stands for a member of a set, which is a list of plain values. It has a
 // keyed hash of the value. Without a key, all members get the same element.
 func SetMember(key []byte, member value.Value) fieldpath.PathElement {
-	return fieldpath.ValueElement(value.NewValueInterface(object.KeyedHash(key, value.ToString(member))))
+	text := value.ToString(member)
+	if member.IsString() {
+		text = object.QuoteForDigest(member.AsString())
+	}
+	return fieldpath.ValueElement(value.NewValueInterface(object.KeyedHash(key, text)))
 }
 
 // StoredPath returns a path as [AddedField.Path] has it.

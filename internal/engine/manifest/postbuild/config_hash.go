@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -159,7 +158,7 @@ func (c *ConfigHash) hashOf(entries map[string]string) string {
 	sum := sha256.New()
 	exports := ""
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
-		fmt.Fprintf(sum, "%q: %q\n", name, entries[name])
+		sum.Write([]byte(object.QuoteForDigest(name) + ": " + object.QuoteForDigest(entries[name]) + "\n"))
 	}
 	for _, name := range c.Exports {
 		variable := "${" + name + "}"

@@ -68,7 +68,7 @@ func gitBase(list entryList, entry string) (component.GitBase, bool) {
 
 	// Each base gets its own copy of the repository. Suppose that repo//app/prod names the URL of repo//app. In a shared
 	// copy, kustomize would report a cycle, because the second folder contains the first.
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q %t", baseName(base, base.Path), base.Submodules))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s %t", object.QuoteForDigest(baseName(base, base.Path)), base.Submodules))
 	base.Folder = fmt.Sprintf("%s/%x", BasesFolder, sum[:8])
 	base.Name = baseName(base, base.Path)
 	return base, true

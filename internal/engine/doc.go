@@ -1,6 +1,6 @@
 // Package engine applies components to a cluster. It knows nothing about Terraform.
 //
-// [Engine] has one method for each operation, each in its own file: plan.go, apply.go, refresh.go,
+// [Engine] has one method for each operation, each in its own file: plan.go, plan_delete.go, apply.go, refresh.go,
 // delete.go, import.go, and so on. They call the packages below this one, which are
 // the stages of an operation (DESIGN.md, "Packages").
 //

@@ -20,10 +20,11 @@ import (
 // PlanDelete plans the deletion of a component. The warnings name the objects that are deleted with
 // their data, and those that remain in the cluster. If the cluster does not answer, it goes by prior state.
 //
-// The returned plan lists the announced losses of data. The deletion destroys no other data.
+// The returned plan lists the announced losses of data. The deletion destroys no other data. The plan only
+// fails if the user has to decide about an adopted custom resource with PVCs.
 func (e *Engine) PlanDelete(
 	ctx context.Context, id component.Identity, prior record.Prior,
-) (planned *DeletionPlan, warnings []fault.Warning) {
+) (planned *DeletionPlan, warnings []fault.Warning, _ error) {
 	owner := component.OwnerWithID(prior.Private.Owner)
 	planned = &DeletionPlan{MovesTo: map[string]string{}, Policy: prior.DeletePolicy}
 	// The plans of the run's other components must not count on these objects.
@@ -37,11 +38,10 @@ func (e *Engine) PlanDelete(
 			Title: "Component " + id.String() + " will not be deleted",
 			Lines: []string{" Another instance of the resource has taken over the component. " +
 				"Terraform only removes this instance from the state. " + fault.ImportUnmanagedAdvice(id.String())},
-		}}
+		}}, nil
 	}
 
 	// The inventory comes from private state, so that the plan also works without the cluster.
-	// A removal says whether its object is deleted or orphaned.
 	rec := record.FromPrivate(id, owner, prior)
 	// The state can have a newer delete_policy than the inventory. It counts if it keeps objects in the cluster.
 	record.InheritOrphanPolicy(rec.Inventory, planned.Policy)
@@ -66,7 +66,10 @@ func (e *Engine) PlanDelete(
 	prior.Private.DataOwners = refresh.PresentData(ctx, e.access, id, prior)
 	removals := e.decideDestroy(ctx, id, in)
 
-	planned.Refusal = check.RefuseRunningResources(ctx, e.access, owner, removals, leave.DestroyPlan)
+	if err := check.RefuseRunningResources(ctx, e.access, owner, removals, leave.DestroyPlan); err != nil {
+		return nil, nil, err
+	}
+
 	losses := removals.Losses()
 	planned.NamedLosses = losses.NamedLosses()
 	planned.Late = slices.DeleteFunc(losses.NamedLosses(), lossesInState.Has)
@@ -101,7 +104,7 @@ func (e *Engine) PlanDelete(
 	if warning, ok := safeguard.OrphansBlockDestroyWarning(id.String(), prefix, removals); ok {
 		warnings = append(warnings, warning)
 	}
-	return planned, warnings
+	return planned, warnings, nil
 }
 
 // decideDestroy returns the fates for the plan of a destroy. It reads the record only if a password may have to stay.

@@ -133,7 +133,8 @@ func (c *componentOf) refresh(ctx context.Context) error {
 	}
 	found, err := c.w.engine.Refresh(ctx, c.identity(), *c.prior)
 	if err != nil {
-		return err
+		r.err = err
+		return r
 	}
 	if found.Gone {
 		c.prior = nil
@@ -219,7 +220,10 @@ func (c *componentOf) destroy(ctx context.Context, timeout string) result {
 		r.err = err
 		return r
 	}
-	approved, _ := c.w.engine.PlanDelete(ctx, c.identity(), *c.prior)
+	approved, _, err := c.w.engine.PlanDelete(ctx, c.identity(), *c.prior)
+	if err != nil {
+		return err
+	}
 	_, r.warnings, r.err = c.w.engine.Delete(ctx, engine.Deletion{
 		Identity: c.identity(), Prior: *c.prior, Approved: approved, Timeout: limit, SkipSafeguards: c.attrs.SkipSafeguards,
 	})

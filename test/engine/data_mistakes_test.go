@@ -415,7 +415,7 @@ func (l *ledgerStory) destroyOnce(s *story) error {
 	l.Helper()
 	s.engine = l.newProcess()
 	s.refresh()
-	approved, warnings := s.engine.PlanDelete(l.Context(), s.identity(), *s.prior)
+	approved, warnings := s.passed(s.engine.PlanDelete(l.Context(), s.identity(), *s.prior))
 	s.approvedDeletion = s.approve(warnings)
 	l.warnings = append(l.warnings, warnings...)
 

@@ -97,15 +97,15 @@ func TestADestroyAsksAboutAnAdoptedCustomResourceWithPVCs(t *testing.T) {
 			s.mustApply()
 
 			// A plan without the cluster cannot ask, so the deletion does.
-			offline, _ := engine.Offline(engine.Options{}).PlanDelete(t.Context(), s.identity(), *s.prior)
+			offline, _ := s.passed(engine.Offline(engine.Options{}).PlanDelete(t.Context(), s.identity(), *s.prior))
 			_, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: offline, Timeout: patience})
 			s.wantError(err, needsDecision)
 			s.wantExisting(true, "ConfigMap/x")
 
 			// Terraform does not refresh a removed block.
-			planned, _ := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
-			s.wantError(planned.Refusal, "it existed before the component")
-			s.decideAsAdvised(planned.Refusal, verb)
+			_, err = s.tryPlanDelete()
+			s.wantError(err, "it existed before the component")
+			s.decideAsAdvised(err, verb)
 			_, err = s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
 			s.must(err)
 			s.wantExisting(false, "ConfigMap/x")

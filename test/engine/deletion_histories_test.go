@@ -303,7 +303,7 @@ func (h *removalHistory) savePlan() (said string, run func(context.Context) erro
 	if h.script.command == byRemovedBlock {
 		prior.Private = stale
 	}
-	planned, warnings := h.engine.PlanDelete(h.Context(), h.identity(), prior)
+	planned, warnings := h.passed(h.engine.PlanDelete(h.Context(), h.identity(), prior))
 	request := engine.Deletion{Identity: h.identity(), Prior: prior, Timeout: patience, Approved: throughJSON(h.rig, planned)}
 	return asPrinted(warnings), func(ctx context.Context) error {
 		_, err := h.deleteInOrder(ctx, request)

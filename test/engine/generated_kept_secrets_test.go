@@ -46,7 +46,7 @@ func TestAKeptSecretGoesWithItsNamespace(t *testing.T) {
 			s := renamedApp(t, test.before, test.between)
 
 			s.refresh()
-			_, warnings := s.anotherProcess().PlanDelete(s.Context(), s.identity(), *s.prior)
+			_, warnings := s.passed(s.anotherProcess().PlanDelete(s.Context(), s.identity(), *s.prior))
 			s.wantSays(titled(warnings, "will be deleted with"), "Secret/web")
 			s.mustDestroy()
 			s.compare(true, s.live("Namespace/NAMESPACE") == nil)

@@ -62,7 +62,7 @@ func TestACRDThatStaysIsNeitherDownloadedNorDiscoveredAgain(t *testing.T) {
 	s.mustApply()
 	r.create("{apiVersion: GROUP/v1, kind: Widget, metadata: {name: theirs}}")
 	r.wire.clear()
-	if _, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior); !strings.Contains(text(warnings), "theirs") {
+	if _, warnings := s.passed(s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)); !strings.Contains(text(warnings), "theirs") {
 		t.Errorf("the plan does not name the instance that loses its operator:\n%s", text(warnings))
 	}
 	r.compare([]string(nil), r.wire.all(readOf(r.place("/widgets.GROUP"))))

@@ -133,8 +133,7 @@ func (c *componentOf) refresh(ctx context.Context) error {
 	}
 	found, err := c.w.engine.Refresh(ctx, c.identity(), *c.prior)
 	if err != nil {
-		r.err = err
-		return r
+		return err
 	}
 	if found.Gone {
 		c.prior = nil
@@ -222,7 +221,8 @@ func (c *componentOf) destroy(ctx context.Context, timeout string) result {
 	}
 	approved, _, err := c.w.engine.PlanDelete(ctx, c.identity(), *c.prior)
 	if err != nil {
-		return err
+		r.err = err
+		return r
 	}
 	_, r.warnings, r.err = c.w.engine.Delete(ctx, engine.Deletion{
 		Identity: c.identity(), Prior: *c.prior, Approved: approved, Timeout: limit, SkipSafeguards: c.attrs.SkipSafeguards,

@@ -3,6 +3,7 @@ package preview
 import (
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -21,7 +22,10 @@ func TestActionsAreOnlyThoseThatTheSecondPlanRepeats(t *testing.T) {
 	uses := func(p *Preview) { p.Desired.UsesUnknown = map[string]bool{key: true} }
 	unknownEntry := func(p *Preview) { p.Planned.UnknownChange = map[string]bool{key: true} }
 	setting := func(p *Preview) { p.UnknownSettings = true }
-	removal := func(p *Preview) { p.Baseline.Prior.Objects = map[string]string{key: `{"x":1}`, "A/b": `{"x":1}`} }
+	removal := func(p *Preview) {
+		p.Baseline.Prior.Objects = map[string]string{key: `{"x":1}`, "A/b": `{"x":1}`}
+		p.Planned.Fates = leave.Fates{{Item: record.Item{Key: "A/b"}}}
+	}
 	const repaired = "A/a: deleted outside Terraform; to add\n"
 
 	for name, test := range map[string]struct {

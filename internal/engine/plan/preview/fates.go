@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
@@ -65,6 +66,12 @@ func (p Preview) leavingItems() (items []record.Item) {
 		add(prior.Items())
 	}
 	add(p.Baseline.Inventory())
+
+	// Without private state and without the cluster, only the key is known.
+	for _, key := range sets.List(sets.KeySet(p.Baseline.PriorObjects()).Difference(seen)) {
+		id, _ := object.ParseID(key)
+		items = append(items, record.Item{Key: key, ID: id})
+	}
 	return items
 }
 

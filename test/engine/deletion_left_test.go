@@ -283,3 +283,21 @@ func TestThePlanOfADestroyFindsLeftDataInOtherNamespacesAndCustomResources(t *te
 	s.mustDestroy()
 	s.wantExisting(true, ordersID, "PersistentVolumeClaim/NAMESPACE-own/far")
 }
+
+// A user who deletes by the label would otherwise delete the running component.
+func TestANamespaceWithObjectsOfTheComponentIsNotLabelled(t *testing.T) {
+	t.Parallel()
+	inside := inOwnNamespace(configMap("inside")) + "\n---\n"
+	for name, remaining := range map[string]string{"an object remains in it": inside, "all objects leave with it": ""} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newRig(t).story("c", ownNamespace+inside+configMap("x"))
+			s.leaves(s.parse(ownNamespace)[0])
+			s.mustApply()
+
+			s.write(remaining + configMap("x"))
+			s.mustApply()
+			s.compare(remaining == "", s.engine.Access().OwnerLabels().IsLeftBy(s.mustLive(ownNamespaceID), s.ownerNamed("c")))
+		})
+	}
+}

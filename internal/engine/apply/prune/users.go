@@ -112,9 +112,13 @@ func NewUsers(inventory []record.Item, removals leave.Fates) *Users {
 }
 
 // isInUse reports whether a workload that outlives the removal needs an object. It knows the component's own workloads,
-// and the Deployments and StatefulSets of others, which it lists once for each namespace.
+// and the Deployments and StatefulSets of others, which it lists once for each namespace. A Namespace is in use while
+// the component has objects in it.
 func (r *Remover) isInUse(ctx context.Context, id object.ID) (bool, error) {
 	u := r.Users
+	if u != nil && id.GroupKind() == object.NamespaceKind {
+		return u.keepsObjectsIn(id.Name), nil
+	}
 	if u == nil || !object.PodsMayNeed(id) {
 		return false, nil
 	}
@@ -142,6 +146,14 @@ func (r *Remover) isInUse(ctx context.Context, id object.ID) (bool, error) {
 
 	u.byNamespace[id.Namespace] = remaining.index()
 	return u.byNamespace[id.Namespace].has(id), nil
+}
+
+// keepsObjectsIn reports whether the component still has an object in a namespace after the removal.
+func (u *Users) keepsObjectsIn(namespace string) bool {
+	return slices.ContainsFunc(u.inventory, func(item record.Item) bool {
+		_, leaves := u.fates[item.ID]
+		return item.ID.Namespace == namespace && !leaves && !item.MayBeAbsent()
+	})
 }
 
 // needsOfRemaining returns what those workloads of the component need that are not deleted.

@@ -301,3 +301,16 @@ func TestANamespaceWithObjectsOfTheComponentIsNotLabelled(t *testing.T) {
 		})
 	}
 }
+
+func TestAnUpdateWithoutItsRecordLabelsADroppedPVC(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", dbWith("")+setWithClaims("other"))
+	s.component.Defaults.Update = component.UpdateRecreate
+	s.mustApply()
+
+	s.remove("Secret/component.c")
+	s.write(workload("StatefulSet", "db", "") + setWithClaims("other"))
+	s.mustApply()
+	s.wantLeftBy(s.ownerNamed("c"), leftPVC)
+	s.wantUnlabelled("PersistentVolumeClaim/data-other-0")
+}

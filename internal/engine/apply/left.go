@@ -3,14 +3,30 @@ package apply
 import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// formerItems returns the component's own objects that an apply writes, as they were before.
-func formerItems(changes []*decide.Change) (items []record.Item) {
+// formerItems returns the component's own objects that an apply writes, as they were before. If the record is lost, the
+// state stands in for it. prior is nil for a create.
+func formerItems(changes []*decide.Change, prior *record.Prior) (items []record.Item) {
+	unrecorded := map[object.ID]bool{}
 	for _, change := range changes {
-		if change.Recorded != nil && !change.NeedsNoWrite() && !change.IsOwnedByOthers() {
+		switch {
+		case change.NeedsNoWrite(), change.IsOwnedByOthers():
+		case change.Recorded == nil:
+			unrecorded[change.ID] = true
+		default:
 			items = append(items, *change.Recorded)
+		}
+	}
+	if len(unrecorded) == 0 {
+		return items
+	}
+
+	for _, item := range prior.Items() {
+		if unrecorded[item.ID] {
+			items = append(items, item)
 		}
 	}
 	return items

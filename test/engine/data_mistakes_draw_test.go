@@ -33,29 +33,32 @@ type ledgerChart struct {
 	password passwordStyle
 	// hasNamespace means that the manifests contain the Namespace of the objects.
 	hasNamespace bool
+	// hasPolicy means that a NetworkPolicy comes and goes with that Namespace.
+	hasPolicy bool
+	operator  operatorPart
+	// takesValues means that the Secret has a host, and that a value can set its password.
+	takesValues bool
 	// These are appended to the name of the release.
 	server, volume, login string
 	// recreatesSet means that the user has followed the advice of a plan that refuses new volumeClaimTemplates.
 	recreatesSet bool
 	// The zero values are those of a complete chart. With existingLogin, the database reads a Secret of the user.
-	withoutServer, withoutVolume, existingLogin bool
-	targetName, targetNamespace                 string
+	withoutServer, withoutVolume, withoutOperator, existingLogin bool
+	targetName, targetNamespace                                  string
 }
 
 // existingLoginName is the Secret that the user has created for the value existingSecret.
 const existingLoginName = "from-the-vault"
 
-// files returns the chart. group is the API group of the kind Database.
-func (c ledgerChart) files(group string) source.Files {
+// files returns the chart. group is the API group of the kind Database, and system the namespace of its operator.
+func (c ledgerChart) files(group, system string) source.Files {
 	const release = "{{ .Release.Name }}"
 	server, volume, login := release+c.server, release+c.volume, release+c.login
 	files := source.Files{
 		"Chart.yaml":              "{apiVersion: v2, name: ledger, version: 1.0.0}",
 		"templates/settings.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: ` + release + `}, data: {role: "${ROLE}"}}`,
 	}
-	if c.hasNamespace {
-		files["templates/namespace.yaml"] = "{apiVersion: v1, kind: Namespace, metadata: {name: {{ .Release.Namespace }} }}"
-	}
+	c.addPlatform(files, group, system)
 	if c.withoutServer {
 		return files
 	}
@@ -76,16 +79,38 @@ func (c ledgerChart) files(group string) source.Files {
 	case c.withoutVolume:
 		files["templates/server.yaml"] = readingSecret(login, c.statefulSet(server, ""))
 	case c.store == storeOfDeployment:
-		files["templates/server.yaml"] = readingSecret(login, mounting(server, volume))
+		files["templates/server.yaml"] = readingSecret(login, writingTo("files", "/data", mounting(server, volume)))
 		files["templates/volume.yaml"] = claim
 	default:
 		spec := "volumeClaimTemplates: [" + claim + "],"
 		if c.store == storeOfDeletingSet {
 			spec += " persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Delete},"
 		}
-		files["templates/server.yaml"] = readingSecret(login, c.statefulSet(server, spec))
+		files["templates/server.yaml"] = readingSecret(login, writingTo(volume, "/data", c.statefulSet(server, spec)))
 	}
 	return files
+}
+
+// addPlatform adds the templates that also serve others.
+func (c ledgerChart) addPlatform(files source.Files, group, system string) {
+	if c.hasNamespace {
+		files["templates/namespace.yaml"] = "{apiVersion: v1, kind: Namespace, metadata: {name: {{ .Release.Namespace }} }}"
+	}
+	if c.hasNamespace && c.hasPolicy {
+		files["templates/policy.yaml"] = tenantPolicy
+	}
+
+	if c.operator == "" || c.withoutOperator {
+		return
+	}
+	metadata := "metadata: {namespace: " + system + ", "
+	if c.operator == operatorWithCRD {
+		files["templates/crd.yaml"] = strings.ReplaceAll(databaseType, "GROUP", group)
+	} else {
+		// Without the CRD, only this makes the operator outlive its database.
+		metadata += `annotations: {terraform-provider-component/delete-order: "1"}, `
+	}
+	files["templates/operator.yaml"] = strings.Replace(workload("Deployment", operatorName, ""), "metadata: {", metadata, 1)
 }
 
 func (c ledgerChart) statefulSet(name, spec string) string {
@@ -97,13 +122,17 @@ func (c ledgerChart) statefulSet(name, spec string) string {
 }
 
 func (c ledgerChart) loginTemplate(name string) string {
-	password := "{{ randAlphaNum 16 | b64enc }}"
+	password, host := "{{ randAlphaNum 16 | b64enc }}", ""
+	if c.takesValues {
+		password = "{{ .Values.password | default (randAlphaNum 16) | b64enc }}"
+		host = `  host: {{ .Values.host | default "first.example" | b64enc }}` + "\n"
+	}
 	if c.password == lookedUpFirst {
 		quoted := strings.Replace(name, "{{ .Release.Name }}", `(print .Release.Name "`, 1) + `")`
 		password = `{{ with lookup "v1" "Secret" .Release.Namespace ` + quoted + ` }}{{ .data.password }}{{ else }}` +
 			password + "{{ end }}"
 	}
-	return "apiVersion: v1\nkind: Secret\nmetadata:\n  name: " + name + "\ndata:\n  password: " + password + "\n"
+	return "apiVersion: v1\nkind: Secret\nmetadata:\n  name: " + name + "\ndata:\n  password: " + password + "\n" + host
 }
 
 // chartMistake is a change of the configuration that the user will regret.
@@ -111,6 +140,13 @@ type chartMistake struct {
 	name   string
 	change func(*ledgerChart)
 }
+
+var (
+	namespaceRemoved = chartMistake{"the Namespace is removed", func(c *ledgerChart) { c.hasNamespace = false }}
+	operatorRemoved  = chartMistake{"the database and its operator are removed", func(c *ledgerChart) {
+		c.withoutServer, c.withoutOperator = true, true
+	}}
+)
 
 var chartMistakes = []chartMistake{
 	{"the server is renamed", func(c *ledgerChart) { c.server += "-v2" }},
@@ -120,8 +156,8 @@ var chartMistakes = []chartMistake{
 	{"the database is removed", func(c *ledgerChart) { c.withoutServer = true }},
 	{"the volume is removed", func(c *ledgerChart) { c.withoutVolume = true }},
 	{"the Secret is removed", func(c *ledgerChart) { c.existingLogin = true }},
-	{"the Namespace is removed", func(c *ledgerChart) { c.hasNamespace = false }},
-	{"everything is removed", func(c *ledgerChart) { c.withoutServer, c.hasNamespace = true, false }},
+	namespaceRemoved,
+	{"everything is removed", func(c *ledgerChart) { c.withoutServer, c.withoutOperator, c.hasNamespace = true, true, false }},
 	{"target_name is new", func(c *ledgerChart) { c.targetName = "books" }},
 	{"target_namespace is new", func(c *ledgerChart) { c.targetNamespace = wrongTarget }},
 }
@@ -150,6 +186,8 @@ type ledgerRun struct {
 	kill        mishap
 	// givesUp means that the user does not repeat a killed apply, but goes on with the next configuration.
 	givesUp bool
+	// isMistake means that the user can do without this configuration.
+	isMistake bool
 }
 
 func (r ledgerRun) String() string {
@@ -165,6 +203,7 @@ func (r ledgerRun) String() string {
 
 // ledgerPlot is all that a seed decides.
 type ledgerPlot struct {
+	surroundings
 	chart    ledgerChart
 	adoption component.AdoptionPolicy
 	// recordBesideData means that the component's namespace is that of its objects.
@@ -172,7 +211,7 @@ type ledgerPlot struct {
 	mistakes              []ledgerRun
 	revert                ledgerRun
 	destroysWithoutRecord bool
-	// tidies means that the user deletes all that a warning advises to, instead of waiting for a refusal.
+	// tidies means that the user deletes all that the printed selector finds, instead of waiting for a refusal.
 	tidies bool
 }
 
@@ -191,28 +230,30 @@ func drawLedgerPlot(seed uint64) ledgerPlot {
 		adoption:         anyOf(dice, component.AdoptIfUnowned, component.AdoptNever),
 		recordBesideData: dice.oneIn(2),
 	}
+	drawSurroundings(seed).fit(&plot)
 
 	chart := plot.chart
 	for range 1 + dice.IntN(2) {
-		mistake := dice.effectiveMistake(chart)
+		mistake := dice.effectiveMistake(chart, plot.possibleMistakes())
 		mistake.change(&chart)
 		chart.recreatesSet = chart.withoutVolume || chart.volume != plot.chart.volume
 		run := dice.ledgerRun(mistake.name, chart)
 		run.givesUp = dice.oneIn(2)
+		run.isMistake = true
 		plot.mistakes = append(plot.mistakes, run)
 	}
 	plot.revert = dice.ledgerRun("the user reverts", plot.chart)
 	plot.revert.chart.recreatesSet = chart.recreatesSet
 	plot.destroysWithoutRecord = dice.oneIn(4)
-	plot.tidies = dice.oneIn(2)
+	plot.tidies = dice.oneIn(2) && plot.operator != operatorAlone
 	return plot
 }
 
 // effectiveMistake draws a mistake that changes the objects of a chart.
-func (d databaseDice) effectiveMistake(chart ledgerChart) chartMistake {
-	objectsOf := func(c ledgerChart) string { return fmt.Sprint(c.files(""), c.targetName, c.targetNamespace) }
+func (d databaseDice) effectiveMistake(chart ledgerChart, among []chartMistake) chartMistake {
+	objectsOf := func(c ledgerChart) string { return fmt.Sprint(c.files("", ""), c.targetName, c.targetNamespace) }
 	for {
-		mistake := anyOf(d, chartMistakes...)
+		mistake := anyOf(d, among...)
 		changed := chart
 		mistake.change(&changed)
 		// The user cannot have a Secret in a namespace that does not exist yet.

@@ -3,7 +3,6 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,8 +11,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply"
@@ -30,12 +29,12 @@ import (
 
 // TestMistakesCostNoData installs a database with a generated password and default policies. The user then renames or
 // removes parts of it, or gives it another target, and reverts that. Each apply can have an unknown value, lack
-// the record, or be killed.
+// the record, or be killed. A seed also draws [surroundings].
 //
-//   - Each command succeeds unless it is killed, and the plan after it is empty.
+//   - Each command succeeds, is killed, or is refused with advice that works. The plan after an apply is empty.
 //   - The first volume and its password exist at all times, and are in use again after the revert.
-//   - If the destroy leaves the volume, the next installation uses it with the same password.
-//   - After the destroy and the printed advice, the Namespaces are gone.
+//   - The destroy of a migrated component keeps them. The next installation uses what a destroy has left.
+//   - The laws in data_mistakes_laws_test.go hold.
 //
 // COMPONENT_TEST_SEED plays one story again.
 func TestMistakesCostNoData(t *testing.T) {
@@ -44,25 +43,40 @@ func TestMistakesCostNoData(t *testing.T) {
 	shared.installDatabases(databaseType)
 	connection := shared.unluckyConnection()
 
-	for _, seed := range testneed.Seeds(200, 1, 895000237, 895000267, 569992475, 569992478, 569992515, 569992531, 972579145, 972579190) {
+	for _, seed := range testneed.Seeds(200, slices.Concat(plainSeeds, seedsWithSurroundings)...) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			r := &rig{T: t, wire: shared.wire, others: shared.others, namespace: fmt.Sprintf("%s-%dx", shared.namespace, seed)}
 			r.makeNamespace()
-			l := &ledgerStory{story: r.story("ledger", ""), connection: connection, group: shared.place("GROUP")}
+			l := &ledgerStory{
+				story:      r.story("ledger", ""),
+				plot:       drawLedgerPlot(seed),
+				connection: connection,
+				group:      shared.place("GROUP"),
+				userHome:   t.TempDir(),
+				lawMemory:  lawMemory{everInState: sets.New[string](), untracked: sets.New[types.UID]()},
+			}
 			defer func() {
+				for _, breach := range l.breaches {
+					t.Error(breach)
+				}
 				if t.Failed() {
 					t.Logf("play it again with COMPONENT_TEST_SEED=%d; its steps:\n%s", seed, strings.Join(l.log, "\n"))
 				}
 			}()
-			l.play(drawLedgerPlot(seed))
+			l.play()
 		})
 	}
 }
 
+// seedsWithSurroundings have each part of [surroundings] between them.
+var seedsWithSurroundings = []uint64{6, 22, 26, 40, 53, 62}
+
 // ledgerStory plays a [ledgerPlot].
 type ledgerStory struct {
 	*story
+	lawMemory
+	plot       ledgerPlot
 	connection *cluster.Cluster
 	// group is the API group of the kind Database.
 	group string
@@ -70,9 +84,13 @@ type ledgerStory struct {
 	first storage
 	// warnings are all that the user has read.
 	warnings []fault.Warning
-	// hadWrongNamespace means that an apply has ended with the Namespace of the wrong target in its manifests.
-	hadWrongNamespace bool
-	log               []string
+	// migrated is the cluster as the former tool has left it.
+	migrated clusterView
+	// gaveUpData means that the user has deleted objects to get past the refusal of a destroy.
+	hasTenant, gaveUpData bool
+	// userHome has the cache of kubectl.
+	userHome string
+	log      []string
 }
 
 // storage is the data of a database, and the password with which it opens them.
@@ -88,16 +106,13 @@ func (l *ledgerStory) note(format string, args ...any) {
 
 func (l *ledgerStory) home() string { return l.namespace + rightTarget }
 
-func (l *ledgerStory) play(plot ledgerPlot) {
-	l.note("%+v, adoption %s, record beside the data: %t", plot.chart, plot.adoption, plot.recordBesideData)
-	for _, target := range []string{rightTarget, wrongTarget} {
-		l.Cleanup(func() { testcluster.Vacate(l.T, l.others.Dynamic(), l.namespace+target) })
-	}
-	l.component.ReadyTimeout = 2 * time.Minute
-	l.component.Defaults.Adoption = plot.adoption
-	if plot.recordBesideData {
-		l.component.Namespace = l.home()
-	}
+// targets are the namespaces in which the chart can have objects.
+func (l *ledgerStory) targets() []string { return []string{l.home(), l.namespace + wrongTarget} }
+
+func (l *ledgerStory) play() {
+	plot := l.plot
+	l.note("%+v, %+v, adoption %s, record beside the data: %t", plot.chart, plot.surroundings, plot.adoption, plot.recordBesideData)
+	l.prepare()
 
 	// Another component has the Namespace if the chart has not.
 	platform := l.rig.story("platform", "{apiVersion: v1, kind: Namespace, metadata: {name: "+l.home()+"}}")
@@ -106,81 +121,147 @@ func (l *ledgerStory) play(plot ledgerPlot) {
 		platform.mustApply()
 	}
 
-	install := ledgerRun{name: "the user installs", chart: plot.chart}
-	l.runUntilDone(install)
-	l.first = l.storageInUse(plot.chart)
+	l.install()
+	l.makeMistakesAndRevert()
+	warnings := l.destroyAndReinstall()
 
-	for _, mistake := range plot.mistakes {
-		l.runUntilDone(mistake)
-	}
-	read := len(l.warnings)
-	l.runUntilDone(plot.revert)
-	if plot.tidies {
-		l.tidyUp(l.warnings[read:])
-		l.wantNothingToDo()
-		l.wantFirstStorageKept()
-	}
-	l.wantFirstStorageInUse(plot.chart)
-
-	if plot.destroysWithoutRecord {
-		l.loseRecord()
-	}
-	read = len(l.warnings)
-	l.destroyAsAdvised(l.story)
-	if !plot.chart.hasNamespace && plot.chart.store == storeOfSet {
-		// Kubernetes keeps such a volume, and the destroy has no reason to delete it.
-		l.runUntilDone(install)
-		l.wantFirstStorageInUse(plot.chart)
-		l.destroyAsAdvised(l.story)
-	}
-
-	if plot.tidies {
-		l.tidyUp(l.warnings[read:])
+	// Without a further component, only the selector leads to a Namespace that has stayed.
+	if plot.tidies || plot.chart.hasNamespace {
+		l.tidyUp(warnings)
 	}
 	if !plot.chart.hasNamespace {
 		l.destroyAsAdvised(platform)
 	}
-	if l.live("Namespace/"+l.home()) != nil {
-		l.Fatalf("the Namespace has outlived its destroy. The warnings were:\n%s", text(l.warnings))
+	l.checkNoNamespaceIsLeft()
+}
+
+func (l *ledgerStory) prepare() {
+	for _, target := range l.targets() {
+		l.Cleanup(func() { testcluster.Vacate(l.T, l.others.Dynamic(), target) })
 	}
-	if l.hadWrongNamespace {
-		l.deleteLeftNamespace(l.namespace + wrongTarget)
+	l.component.ReadyTimeout = 2 * time.Minute
+	l.component.Defaults.Adoption = l.plot.adoption
+	if l.plot.recordBesideData {
+		l.component.Namespace = l.home()
 	}
+
+	if l.plot.operator == operatorWithCRD {
+		l.group = l.place("GROUP")
+		l.leaves(l.parse(databaseType)[0])
+	}
+	if l.plot.operator != "" {
+		l.finalizeDatabases()
+	}
+}
+
+func (l *ledgerStory) install() {
+	if l.plot.migration != "" {
+		l.installWithFormerTool()
+	}
+	l.runUntilDone(ledgerRun{name: "the user installs", chart: l.plot.chart})
+
+	if l.plot.migration != "" {
+		l.wantFirstStorageInUse(l.plot.chart)
+	}
+	l.first = l.storageInUse(l.plot.chart)
+	if l.plot.hasTenant {
+		l.moveTenantIn()
+	}
+}
+
+func (l *ledgerStory) makeMistakesAndRevert() {
+	for _, mistake := range l.plot.mistakes {
+		if refused := l.runUntilDone(mistake); refused {
+			break
+		}
+	}
+
+	read := len(l.warnings)
+	l.runUntilDone(l.plot.revert)
+	if l.plot.tidies {
+		l.tidyUp(l.warnings[read:])
+		l.settled = l.look()
+		l.wantNothingToDo()
+		l.wantFirstStorageKept()
+	}
+	l.wantFirstStorageInUse(l.plot.chart)
+}
+
+// destroyAndReinstall returns the warnings of the last destroy.
+func (l *ledgerStory) destroyAndReinstall() []fault.Warning {
+	plot := l.plot
+	if plot.destroysWithoutRecord {
+		l.loseRecord()
+	}
+	if l.hasTenant && l.consents.covers(l.crdKey()) {
+		// The user has agreed that the operator may go, and the plan advises to delete its instances first.
+		l.moveTenantOut()
+	}
+
+	before := l.settled
+	warnings := l.destroyAsAdvised(l.story)
+	if plot.migration != "" {
+		l.wantMigratedDataKept(before)
+	}
+
+	switch {
+	case plot.reinstall != "":
+		l.reinstall()
+	case !plot.chart.hasNamespace && plot.chart.store == storeOfSet:
+		// Kubernetes keeps such a volume, and the destroy has no reason to delete it.
+		l.runUntilDone(ledgerRun{name: "the user installs again", chart: plot.chart})
+		l.wantFirstStorageInUse(plot.chart)
+	default:
+		return warnings
+	}
+	return l.destroyAsAdvised(l.story)
 }
 
 // newProcess returns the engine of a provider on a machine that has no files of earlier runs.
 func (l *ledgerStory) newProcess() *engine.Engine {
 	e := engine.Offline(engine.Options{Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}}})
 	e.Access().Cluster = l.connection
+	if l.plot.operator == operatorWithCRD {
+		// A connection remembers the kinds of the cluster, which this chart changes.
+		e.Access().Cluster = l.unluckyConnection()
+	}
 	e.Access().Outage = 0
 	return e
 }
 
-// runUntilDone applies a configuration, and repeats that after a kill unless the user gives up.
-func (l *ledgerStory) runUntilDone(run ledgerRun) {
+// runUntilDone applies a configuration. The user repeats that after a kill or a refusal, or else gives up.
+func (l *ledgerStory) runUntilDone(run ledgerRun) (refused bool) {
 	l.Helper()
 	l.note("%s", run)
 	if run.losesRecord {
 		l.loseRecord()
 	}
 
-	killed := l.applyOnce(run)
-	if killed && run.givesUp {
-		return
+	for range mostRefusals + 2 {
+		killed, err := l.applyOnce(run)
+		switch {
+		case killed && run.givesUp:
+			return false
+		case killed:
+			l.note("   the user repeats the apply")
+			run = ledgerRun{chart: run.chart, isMistake: run.isMistake}
+		case err == nil:
+			l.checkLawsOfFinishedCommand()
+			l.engine = l.newProcess()
+			l.wantNothingToDo()
+			l.stopIfFailed()
+			return false
+		case !l.answerUpdate(run, full(err)):
+			return true
+		}
 	}
-	if killed {
-		l.note("   the user repeats the apply")
-		l.applyOnce(ledgerRun{chart: run.chart})
-	}
-
-	l.hadWrongNamespace = l.hadWrongNamespace || run.chart.hasNamespace && run.chart.targetNamespace == wrongTarget
-	l.engine = l.newProcess()
-	l.wantNothingToDo()
-	l.stopIfFailed()
+	l.Fatalf("%s: the apply is refused again and again", lawOfCommands)
+	return true
 }
 
 func (l *ledgerStory) loseRecord() {
 	l.note("   the record is lost")
+	l.lostTrack = l.lostTrack || l.lastWasKilled
 	l.removeIfPresent("Secret/" + l.component.Namespace + "/component.ledger")
 }
 
@@ -191,20 +272,22 @@ func (l *ledgerStory) stopIfFailed() {
 }
 
 // applyOnce is terraform plan -out, and the apply of that plan by another process.
-func (l *ledgerStory) applyOnce(run ledgerRun) (killed bool) {
+func (l *ledgerStory) applyOnce(run ledgerRun) (killed bool, _ error) {
 	l.Helper()
 	l.configure(run.chart)
 	l.engine = l.newProcess()
-	first := l.planKnowingAllBut(run.unknown)
-	if first != nil && first.NothingToDo {
-		return false
+	first, err := l.planKnowingAllBut(run.unknown)
+	if err != nil || first != nil && first.NothingToDo {
+		return false, err
 	}
 
 	l.engine = l.newProcess()
 	var approved map[string]string
 	if run.unknown != unknownUntilApply {
 		second, err := l.engine.Plan(l.Context(), l.component, l.prior, plan.Options{})
-		l.must(err)
+		if err != nil {
+			return false, err
+		}
 		if first != nil && !first.Preview.Planned.UnknownNames {
 			l.wantRepeated(first.Preview.Planned, second.Preview.Planned)
 		}
@@ -213,6 +296,7 @@ func (l *ledgerStory) applyOnce(run ledgerRun) (killed bool) {
 		approved = second.Preview.Planned.Objects
 	}
 
+	before := l.look()
 	ctx, cancel := context.WithCancel(l.Context())
 	defer cancel()
 	process := &unluckyProcess{mishap: run.kill, cancel: cancel}
@@ -223,15 +307,16 @@ func (l *ledgerStory) applyOnce(run ledgerRun) (killed bool) {
 		l.note("   the kill is at %s", process.hitAt())
 		// Terraform gets no result, and the Lease expires before the next run.
 		l.removeIfPresent("Lease.coordination.k8s.io/" + l.component.Namespace + "/component.ledger")
-	} else {
-		l.must(err)
+		l.noteKill(before, l.look())
+	} else if err == nil || result != nil && result.Started {
 		l.warnings = append(l.warnings, result.Warnings...)
 		l.prior = &record.Prior{State: result.State, Private: stored(l.T, result.Private)}
 	}
 
 	l.operateDatabases()
+	l.checkVolumes(before, l.look())
 	l.wantFirstStorageKept()
-	return killed
+	return killed, err
 }
 
 // applyPlanned is the provider's apply. Unlike [story.execute], it accepts that a killed apply has already done a part of
@@ -255,7 +340,7 @@ func (l *ledgerStory) applyPlanned(ctx context.Context, approved map[string]stri
 
 // configure writes a configuration, and creates the Secret to which it refers.
 func (l *ledgerStory) configure(chart ledgerChart) {
-	l.component.Source = chart.files(l.group)
+	l.component.Source = chart.files(l.group, l.namespace)
 	l.component.TargetName = chart.targetName
 	l.component.TargetNamespace = l.namespace + chart.targetNamespace
 	l.component.PostBuild = &component.PostBuild{Substitute: map[string]string{"ROLE": "reader"}}
@@ -266,13 +351,13 @@ func (l *ledgerStory) configure(chart ledgerChart) {
 }
 
 // planKnowingAllBut makes the plan that the user approves. It returns nil if that renders nothing.
-func (l *ledgerStory) planKnowingAllBut(unknown unknownInput) *plan.Plan {
+func (l *ledgerStory) planKnowingAllBut(unknown unknownInput) (*plan.Plan, error) {
 	l.Helper()
 	switch unknown {
 	case unknownValue, unknownUntilApply:
 		l.refresh()
 		l.approved = testcluster.Approval{}
-		return nil
+		return nil, nil
 	case unknownVariable:
 		known := l.component
 		defer func() { l.component = known }()
@@ -280,31 +365,11 @@ func (l *ledgerStory) planKnowingAllBut(unknown unknownInput) *plan.Plan {
 		l.component.Unresolved = []string{"ROLE"}
 	}
 
-	planned := l.mustPlan()
-	l.warnings = append(l.warnings, planned.Checked.Warnings...)
-	return planned
-}
-
-// listed returns the objects of a resource in a namespace that are not being deleted.
-func (l *ledgerStory) listed(resource schema.GroupVersionResource, namespace string) []unstructured.Unstructured {
-	l.Helper()
-	list, err := l.others.Dynamic().Resource(resource).Namespace(namespace).List(l.Context(), metav1.ListOptions{})
-	l.must(err)
-	return slices.DeleteFunc(list.Items, func(item unstructured.Unstructured) bool { return item.GetDeletionTimestamp() != nil })
-}
-
-// operateDatabases gives each custom resource a PVC, as its operator would.
-func (l *ledgerStory) operateDatabases() {
-	l.Helper()
-	databases := schema.GroupVersionResource{Group: l.group, Version: "v1", Resource: "databases"}
-	for _, namespace := range []string{l.home(), l.namespace + wrongTarget} {
-		for _, database := range l.listed(databases, namespace) {
-			name := namespace + "/" + database.GetName()
-			if l.live("PersistentVolumeClaim/"+name) == nil {
-				l.giveClaim("Database."+l.group+"/"+name, database.GetName()+", namespace: "+namespace)
-			}
-		}
+	planned, err := l.plan()
+	if err == nil {
+		l.warnings = append(l.warnings, planned.Checked.Warnings...)
 	}
+	return planned, err
 }
 
 // storageInUse asks the running pod or the custom resource which PVC and Secret it uses.
@@ -374,7 +439,7 @@ func (l *ledgerStory) wantFirstStorageKept() {
 			l.Errorf("the first PVC %s is lost", l.first.Claim)
 		}
 
-		secrets := l.listed(schema.GroupVersionResource{Version: "v1", Resource: "secrets"}, l.home())
+		secrets := l.listed(coreResource("secrets"), l.home())
 		if !slices.ContainsFunc(secrets, func(secret unstructured.Unstructured) bool {
 			return jsonvalue.At(secret.Object, "data", "password") == l.first.Password
 		}) {
@@ -384,43 +449,36 @@ func (l *ledgerStory) wantFirstStorageKept() {
 	l.stopIfFailed()
 }
 
-// objectsInUse matches the objects that a refusal lists for a Namespace.
-var objectsInUse = regexp.MustCompile(`(?m)^ +Namespace/(\S+) +\d+ objects? in it: (.*)$`)
-
-// destroyAsAdvised destroys a component. If that is refused, the user deletes the objects that the error lists, and
-// the second attempt must succeed.
-func (l *ledgerStory) destroyAsAdvised(s *story) {
+// destroyAsAdvised destroys a component, and follows the advice of each refusal. It returns the warnings of the attempt that
+// has succeeded.
+func (l *ledgerStory) destroyAsAdvised(s *story) []fault.Warning {
 	l.Helper()
 	l.note("the user destroys %s", s.component.Name)
-	err := l.destroyOnce(s)
-	if err == nil {
-		return
-	}
-
-	refusal := full(err)
-	l.note("   %s", refusal)
-	l.wantSays(refusal, "still in use", "delete these objects first")
-	for _, found := range objectsInUse.FindAllStringSubmatch(refusal, -1) {
-		for name := range strings.SplitSeq(found[2], ", ") {
-			kind, name, _ := strings.Cut(name, "/")
-			// The error omits the group, which kubectl finds by itself.
-			kind += map[string]string{"Database": "." + l.group, "Deployment": ".apps", "StatefulSet": ".apps"}[kind]
-			l.removeIfPresent(kind + "/" + found[1] + "/" + name)
+	for range mostRefusals + 1 {
+		warnings, err := l.destroyOnce(s)
+		l.warnings = append(l.warnings, warnings...)
+		if err == nil {
+			l.checkLawsOfFinishedCommand()
+			return warnings
 		}
+		l.answerDestroy(full(err))
 	}
-	l.must(l.destroyOnce(s))
+	l.Fatalf("%s: the destroy is refused again and again", lawOfCommands)
+	return nil
 }
 
-func (l *ledgerStory) destroyOnce(s *story) error {
+func (l *ledgerStory) destroyOnce(s *story) ([]fault.Warning, error) {
 	l.Helper()
 	s.engine = l.newProcess()
 	s.refresh()
-	approved, warnings := s.passed(s.engine.PlanDelete(l.Context(), s.identity(), *s.prior))
+	approved, warnings, err := s.engine.PlanDelete(l.Context(), s.identity(), *s.prior)
+	if err != nil {
+		return warnings, err
+	}
 	s.approvedDeletion = s.approve(warnings)
-	l.warnings = append(l.warnings, warnings...)
 
 	s.engine = l.newProcess()
-	_, err := s.runDeletion(l.Context(), engine.Deletion{
+	ofApply, err := s.runDeletion(l.Context(), engine.Deletion{
 		Identity: s.identity(),
 		Prior:    *s.prior,
 		Timeout:  l.component.ReadyTimeout,
@@ -430,54 +488,5 @@ func (l *ledgerStory) destroyOnce(s *story) error {
 		s.prior = nil
 	}
 	l.stopIfFailed()
-	return err
-}
-
-// listedObject matches the key with which a line of a warning begins. That of a PVC can end in a star.
-var listedObject = regexp.MustCompile(`(?m)^ ([A-Z][\w.-]+/\S+)`)
-
-// leftovers returns the keys of the objects that warnings advise to delete when they are no longer needed.
-func leftovers(warnings []fault.Warning) (keys []string) {
-	for _, warning := range warnings {
-		said := strings.Join(warning.Lines, "\n")
-		if !strings.Contains(said, "kubectl delete") {
-			continue
-		}
-		for _, found := range listedObject.FindAllStringSubmatch(said, -1) {
-			keys = append(keys, found[1])
-		}
-	}
-	slices.Sort(keys)
-	return slices.Compact(keys)
-}
-
-// tidyUp deletes the leftovers that some warnings list.
-func (l *ledgerStory) tidyUp(warnings []fault.Warning) {
-	l.Helper()
-	for _, key := range leftovers(warnings) {
-		l.note("   the user deletes %s", key)
-		prefix, isPattern := strings.CutSuffix(key, "*")
-		if !isPattern {
-			l.removeIfPresent(key)
-			continue
-		}
-
-		namespace := strings.Split(key, "/")[1]
-		for _, claim := range l.listed(cluster.PVCType.Resource, namespace) {
-			if id := "PersistentVolumeClaim/" + namespace + "/" + claim.GetName(); strings.HasPrefix(id, prefix) {
-				l.removeIfPresent(id)
-			}
-		}
-	}
-}
-
-// deleteLeftNamespace deletes a Namespace that an update has left. A warning must have said how.
-func (l *ledgerStory) deleteLeftNamespace(name string) {
-	l.Helper()
-	id := "Namespace/" + name
-	if !slices.Contains(leftovers(l.warnings), id) {
-		l.Fatalf("no warning says how to delete %s:\n%s", id, text(l.warnings))
-	}
-	l.removeIfPresent(id)
-	l.eventually(id+" is gone", func() bool { return l.live(id) == nil })
+	return append(warnings, ofApply...), err
 }

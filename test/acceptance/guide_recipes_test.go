@@ -143,7 +143,8 @@ func TestAccRecipesForTheDaysAfter(t *testing.T) {
 	// The destroy leaves the volume and its password, and the next installation uses both.
 	const secret = "Secret/NAMESPACE/db"
 	password, kept := s.field(secret, "data", "password"), s.uids(databaseClaim, secret)
-	s.expectSays(s.destroy(), "PersistentVolumeClaim/NAMESPACE/data-db-0", secret+" it may have the password for")
+	s.expectSays(s.destroy(), "PersistentVolumeClaim/NAMESPACE/data-db-*", secret+" it may have the password for",
+		"kubectl get persistentvolumeclaim,secret -n NAMESPACE -l terraform-provider-component/left-by=")
 	s.apply()
 	s.expectSame(kept)
 	if s.field(secret, "data", "password") != password {

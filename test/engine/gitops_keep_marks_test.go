@@ -100,7 +100,7 @@ func TestAKeepMarkSetByHandProtectsAnObjectThatMustBeAbsent(t *testing.T) {
 func TestHooksIgnoreTheKeepMarksOfFluxAndArgoCD(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).chartStory("c", annotatedMap("install", keptByArgoCD+", helm.sh/hook: pre-install", "v")+
-		annotatedMap("last", keptByFlux+", helm.sh/hook: pre-delete", "v")+annotatedMap("regular", keptByArgoCD, "v"))
+		annotatedMap("last", keptByFlux+", helm.sh/hook: pre-delete", "v")+annotatedMap("regular", keptByFlux, "v"))
 	s.mustApply()
 	s.mustDestroy()
 	s.wantExisting(false, "ConfigMap/install", "ConfigMap/last")

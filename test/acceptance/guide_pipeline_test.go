@@ -204,8 +204,9 @@ func (p *platformStory) tearDown() {
 
 	p.removeFile("policy")
 	report, _ := p.runPipeline(0, "-destroy")
-	p.expectSays(report, "deletes the component", "with its data")
-	p.expectGone(gateWebhook, storeClaim, storeSecret)
+	p.expectSays(report, "deletes the component", storeClaim+" it existed before the component")
+	p.expectGone(gateWebhook)
+	p.expectSame(p.data) // Helm has created them.
 	for name := range p.pods {
 		p.expectGone("Deployment.apps/NAMESPACE/"+name, "Secret/NAMESPACE/component."+name, "Secret/NAMESPACE/sh.helm.release.v1."+name+".v1")
 		if left := p.owned(name); len(left) > 0 {

@@ -15,7 +15,7 @@ const (
 	stuckPodIsDeleted      Exception = "So an apply or a rollback deletes unready pods of a superseded, unfinished revision, and warns."
 	testHookIsReplaced     Exception = "It replaces finished test hooks of the same name"
 	keptForPods            Exception = "A prune keeps the ConfigMaps, Secrets, ServiceAccounts and PVCs that old pods may still need"
-	unnamedDataStays       Exception = "No request destroys such data unless the approved plan has named it in a warning."
+	unnamedDataStays       Exception = "No request destroys data that the approved plan has not named."
 	lostOwnerStays         Exception = "Objects that have [lost their owner](moving-to-component.md#ownership) stay, too, with a warning."
 	unreachableIsForgotten Exception = "If it no longer exists, set `on_unreachable"
 	adoptedJobStays        Exception = "follows `adoption_policy`, and does not rerun an adopted Job"

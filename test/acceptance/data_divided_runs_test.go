@@ -54,7 +54,7 @@ func TestAccDividedApplyKeepsAClaimThatIsNewerThanThePlan(t *testing.T) {
 	h.mistakenForATest()
 	h.plan("-out=saved.tfplan")
 	h.operate()
-	h.expectSays(h.applySaved(0), "stays in the cluster")
+	h.expectSays(h.applySaved(failure), "the plan has not named its data")
 	h.expectExists(dataOwner)
 }
 

@@ -42,6 +42,12 @@ func TestAccDeposedInstanceKeepsAClaimThatIsNewerThanThePlan(t *testing.T) {
 	h := deposedOwnerWithoutClaim(t)
 	h.expectSays(h.plan("-out=saved.tfplan"), "deposed")
 	h.operate()
-	h.expectSays(h.applySaved(0), "stays in the cluster")
+	h.expectSays(h.applySaved(failure), "the plan has not named its data")
 	h.expectExists(dataOwner)
+
+	// The advice leads to a plan that names it.
+	h.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve", "-refresh-only")
+	h.expectSays(h.plan("-out=saved.tfplan"), "PersistentVolumeClaim/NAMESPACE/orders-1")
+	h.applySaved(0)
+	h.expectGone(dataOwner)
 }

@@ -35,9 +35,15 @@ func TestWhatOtherToolsKeepStays(t *testing.T) {
 			s.wantNoGitOpsWarning()
 			s.mustApply()
 
-			s.wantSays(s.deletionWarnings(), "2 objects of component NAMESPACE/c will stay in the cluster")
+			// The option Prune only counts in a destroy if data is at stake.
+			keepsLast, staying := true, "2 objects"
+			if name == "Argo CD in a prune" {
+				keepsLast, staying = false, "1 object"
+			}
+			s.wantSays(s.deletionWarnings(), staying+" of component NAMESPACE/c will stay in the cluster")
 			s.mustDestroy()
-			s.wantExisting(true, "ConfigMap/pruned", "ConfigMap/last", "PersistentVolumeClaim/data")
+			s.wantExisting(keepsLast, "ConfigMap/last")
+			s.wantExisting(true, "ConfigMap/pruned", "PersistentVolumeClaim/data")
 			s.wantExisting(false, "ConfigMap/old", "ConfigMap/unmarked")
 		})
 	}

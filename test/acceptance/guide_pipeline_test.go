@@ -204,7 +204,7 @@ func (p *platformStory) tearDown() {
 
 	p.removeFile("policy")
 	report, _ := p.runPipeline(0, "-destroy")
-	p.expectSays(report, "deletes the component", storeClaim+" it existed before the component")
+	p.expectSays(report, "deletes the component", "2 objects will stay in the cluster", "/store it existed before the component")
 	p.expectGone(gateWebhook)
 	p.expectSame(p.data) // Helm has created them.
 	for name := range p.pods {

@@ -35,26 +35,26 @@ func TestAFailedLoginIsNoUnreachableCluster(t *testing.T) {
 	}{
 		"the error quotes stderr, and not stdout": {
 			shellPlugin(`echo token; printf 'The session of %s has expired.\n\nLog in.\n' $PROFILE >&2; exit 1`),
-			connect.LoginError{exited, []string{"The session of production has expired.", "Log in."}},
+			connect.LoginError{Cause: exited, Output: []string{"The session of production has expired.", "Log in."}},
 		},
 		"the plugin gets its request": {
 			shellPlugin(`echo "$KUBERNETES_EXEC_INFO" >&2; exit 1`),
-			connect.LoginError{exited, []string{`{"kind":"ExecCredential","apiVersion":"client.authentication.k8s.io/v1","spec":{"interactive":false}}`}},
+			connect.LoginError{Cause: exited, Output: []string{`{"kind":"ExecCredential","apiVersion":"client.authentication.k8s.io/v1","spec":{"interactive":false}}`}},
 		},
 		"the credentials of the plugin are masked": {
 			shellPlugin(`echo "$CLIENT_SECRET $*" >&2; exit 1`, "--password", "from-an-argument", "--user", "alice"),
-			connect.LoginError{exited, []string{"(sensitive) --password (sensitive) --user alice"}},
+			connect.LoginError{Cause: exited, Output: []string{"(sensitive) --password (sensitive) --user alice"}},
 		},
 		"credentials in URLs, YAML and Python are masked": {
 			shellPlugin(`printf "%s\n" "https://bob:abc@idp.example/x" "password: abc" "{'client_secret': 'abc'}" "no token: expired" >&2; exit 1`),
-			connect.LoginError{exited, []string{"https://idp.example/x", "password: (sensitive)", "{'client_secret': '(sensitive)'}", "no token: expired"}},
+			connect.LoginError{Cause: exited, Output: []string{"https://idp.example/x", "password: (sensitive)", "{'client_secret': '(sensitive)'}", "no token: expired"}},
 		},
 		"texts that look like credentials are masked": {
 			shellPlugin(`echo 'eyJhbGciOiJSUzI1NiJ9.e30.c2ln, Bearer 0123456789abcdef, {"refresh_token": "abc"}, /?id=1&api_key=abc' >&2; exit 1`),
-			connect.LoginError{exited, []string{`(sensitive), (sensitive), {"refresh_token": "(sensitive)"}, /?id=1&api_key=(sensitive)`}},
+			connect.LoginError{Cause: exited, Output: []string{`(sensitive), (sensitive), {"refresh_token": "(sensitive)"}, /?id=1&api_key=(sensitive)`}},
 		},
 		"only the last lines count": {
-			shellPlugin(`for n in a b 0 1 2 3 4 5 6 7 8 9; do echo $n; done >&2; exit 1`), connect.LoginError{exited, strings.Split("0123456789", "")},
+			shellPlugin(`for n in a b 0 1 2 3 4 5 6 7 8 9; do echo $n; done >&2; exit 1`), connect.LoginError{Cause: exited, Output: strings.Split("0123456789", "")},
 		},
 		"an invalid output is not quoted": {
 			shellPlugin(`echo '{"kind": "s3cret"}'`), connect.LoginError{Cause: "the output of the credential plugin is not a valid ExecCredential"},

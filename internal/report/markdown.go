@@ -206,12 +206,13 @@ func messageBlock(sign string, of kind, messages []Message) *block {
 const commentColumns = 100
 
 // wrapLines breaks long lines between words. Each further line begins with the indentation of the long one, followed by
-// the spaces in hanging.
+// the spaces in hanging. A command stays whole, so that it works when it is copied.
 func wrapLines(text, hanging string) string {
 	var lines []string
 	for line := range strings.SplitSeq(text, "\n") {
 		indent := line[:len(line)-len(strings.TrimLeft(line, " "))] + hanging
-		for len(line) > commentColumns {
+		isCommand := strings.HasPrefix(strings.TrimLeft(line, " "), "kubectl ")
+		for len(line) > commentColumns && !isCommand {
 			end := strings.LastIndex(line[:commentColumns+1], " ")
 			if end <= len(indent) {
 				// A word is longer than a line, and stays whole.

@@ -42,3 +42,10 @@ func TestANarrowRowKeepsWhatTheApplyTakesAway(t *testing.T) {
 	text := strings.Join(strings.Fields((&Report{Components: []Component{c}}).Text()), " ")
 	expectInOrder(t, text, c.Address, "0.16.1 -> 1.2.0 3 pods deletes RoleBinding", "v1beta1 is no longer served; 2 more")
 }
+
+func TestALongCommandStaysInOneLine(t *testing.T) {
+	command := "  kubectl get " + strings.Repeat("secret ", commentColumns)
+	if got := wrapLines(command, ""); got != command {
+		t.Errorf("got %q", got)
+	}
+}

@@ -149,6 +149,7 @@ metadata: {name: a}
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: a, namespace: NAMESPACE}
+data: {other: content}
 `)
 		s.component()
 		s.file("cluster.tf", s.clusterData())

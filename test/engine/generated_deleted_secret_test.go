@@ -3,8 +3,6 @@ package engine_test
 import (
 	"strings"
 	"testing"
-
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // guardedLogin is a chart that, like those of Bitnami, refuses an upgrade without its Secret. It draws the
@@ -30,11 +28,6 @@ func (s *story) applyWith(values map[string]any) {
 	s.mustApply()
 	s.anotherRun()
 	s.wantNothingToDo()
-}
-
-func (r *rig) loginData(key string) string {
-	r.Helper()
-	return string(object.DataOf(r.mustLive("Secret/login"))[key])
 }
 
 func TestDeletedSecretIsRestored(t *testing.T) {

@@ -9,8 +9,6 @@ const (
 	tenantQuota   = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: limit" + inOwn + "}, spec: {hard: {pods: '5'}}}\n---\n"
 	tenantQuotaID = "ResourceQuota/NAMESPACE-own/limit"
 	operatorID    = "Deployment.apps/operator"
-	addFinalizer  = `{"metadata": {"finalizers": ["example.com/clean-up"]}}`
-	dropFinalizer = `{"metadata": {"finalizers": null}}`
 
 	losesSupport = "the run deletes what their objects may depend on"
 )

@@ -267,3 +267,9 @@ func readingSecret(name, manifest string) string {
 
 // readingLogin lets the pods of a [workload] read the Secret "login".
 func readingLogin(manifest string) string { return readingSecret("login", manifest) }
+
+// These patches do the work of an operator that cleans up after its resources.
+const (
+	addFinalizer  = `{"metadata": {"finalizers": ["example.com/clean-up"]}}`
+	dropFinalizer = `{"metadata": {"finalizers": null}}`
+)

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -59,7 +60,7 @@ func (n needs) scopes() (all []scope) {
 		ids = append(ids, template.PVC)
 	}
 	for _, id := range ids {
-		if where := (scope{namespacedType(id.GroupKind()), id.Namespace}); !slices.Contains(all, where) {
+		if where := (scope{cluster.BuiltinType(id.GroupKind()), id.Namespace}); !slices.Contains(all, where) {
 			all = append(all, where)
 		}
 	}
@@ -131,7 +132,7 @@ func (r *Remover) isInUse(ctx context.Context, id object.ID) (bool, error) {
 
 	remaining := r.needsOfRemaining(id.Namespace)
 	for _, kind := range []schema.GroupKind{{Group: "apps", Kind: "Deployment"}, object.StatefulSetKind} {
-		workloads, err := r.Access.Cluster.List(ctx, namespacedType(kind), id.Namespace, "")
+		workloads, err := r.Access.Cluster.List(ctx, cluster.BuiltinType(kind), id.Namespace, "")
 		if endsDeletion(ctx, err) {
 			return false, r.Access.ConnectionError(err)
 		}
@@ -170,10 +171,4 @@ func (r *Remover) needsOfRemaining(namespace string) (remaining needs) {
 func (r *Remover) deletes(id object.ID) bool {
 	fate, leaves := r.Users.fates[id]
 	return leaves && !r.Guard.StaysInCluster(&fate)
-}
-
-// namespacedType returns the type of a workload, or of what pods need. That saves a discovery after the deletion of a CRD.
-func namespacedType(kind schema.GroupKind) object.Type {
-	gvk := kind.WithVersion("v1")
-	return object.Type{GVK: gvk, Resource: gvk.GroupVersion().WithResource(strings.ToLower(kind.Kind) + "s"), Namespaced: true}
 }

@@ -176,7 +176,7 @@ func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Ty
 		}
 	}
 
-	liveCRD, err := s.Get(ctx, crdType, root.id)
+	liveCRD, err := s.Get(ctx, cluster.BuiltinType(crd.Kind), root.id)
 	if err != nil || liveCRD == nil {
 		return nil, err // A CRD that is gone has no instances.
 	}

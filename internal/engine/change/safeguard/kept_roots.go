@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -36,13 +37,7 @@ const (
 	protectsAll
 )
 
-var (
-	crdType = object.Type{
-		GVK:      crd.Kind.WithVersion("v1"),
-		Resource: schema.GroupVersionResource{Group: crd.Kind.Group, Version: "v1", Resource: "customresourcedefinitions"},
-	}
-	networkPolicyKind = schema.GroupKind{Group: "networking.k8s.io", Kind: "NetworkPolicy"}
-)
+var networkPolicyKind = schema.GroupKind{Group: "networking.k8s.io", Kind: "NetworkPolicy"}
 
 // isWorkload reports whether an object can be an operator. The group apps has Deployments, StatefulSets and
 // DaemonSets, but no Jobs.
@@ -111,7 +106,7 @@ func (g Safeguard) crdsLeftEarlier(ctx context.Context, removals leave.Fates, ch
 	ctx, done := g.acquire(ctx)
 	defer done()
 	labels := g.access.OwnerLabels()
-	left, _ := g.access.ProviderCluster().ListMetadata(ctx, crdType, "", labels.LeftSelector(g.owner))
+	left, _ := g.access.ProviderCluster().ListMetadata(ctx, cluster.BuiltinType(crd.Kind), "", labels.LeftSelector(g.owner))
 
 	for _, live := range left {
 		id := object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: live.Name}

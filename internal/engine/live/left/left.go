@@ -12,7 +12,6 @@ import (
 	"strings"
 	"sync"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -107,15 +106,8 @@ func newSearch(s *session.Access, selector string) *search {
 	}
 }
 
-// builtinType needs no discovery, because all supported clusters serve these kinds in version v1.
-func builtinType(kind schema.GroupKind, namespaced bool) object.Type {
-	gvk := kind.WithVersion("v1")
-	resource, _ := meta.UnsafeGuessKindToResource(gvk)
-	return object.Type{GVK: gvk, Resource: resource, Namespaced: namespaced}
-}
-
 func clusterTypes() []object.Type {
-	return []object.Type{cluster.NamespaceType, builtinType(object.VolumeKind, false), builtinType(object.CRDKind, false)}
+	return []object.Type{cluster.NamespaceType, cluster.BuiltinType(object.VolumeKind), cluster.BuiltinType(object.CRDKind)}
 }
 
 // inNamespaces searches the namespaced kinds.
@@ -123,8 +115,8 @@ func (s *search) inNamespaces(ctx context.Context, namespaces []string) {
 	// The PVCs and StatefulSets of a custom resource have no label, but tell its kind. So these lists have no selector.
 	var lists parallel.WaitGroup
 	lists.Go(func() { s.list(ctx, cluster.PVCType, namespaces, "") })
-	lists.Go(func() { s.list(ctx, builtinType(object.StatefulSetKind, true), namespaces, "") })
-	lists.Go(func() { s.list(ctx, builtinType(object.SecretKind, true), namespaces, s.selector) })
+	lists.Go(func() { s.list(ctx, cluster.BuiltinType(object.StatefulSetKind), namespaces, "") })
+	lists.Go(func() { s.list(ctx, cluster.BuiltinType(object.SecretKind), namespaces, s.selector) })
 	lists.Wait()
 
 	var custom []object.Type

@@ -3,18 +3,11 @@ package refresh
 import (
 	"context"
 
-	appsv1 "k8s.io/api/apps/v1"
-
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
-
-var statefulSetType = object.Type{
-	GVK:        object.StatefulSetKind.WithVersion("v1"),
-	Resource:   appsv1.SchemeGroupVersion.WithResource("statefulsets"),
-	Namespaced: true,
-}
 
 // isDisposable reports whether an item is a Namespace whose deletion takes along what components have left in it.
 func isDisposable(item *record.Item) bool {
@@ -60,7 +53,7 @@ func (r *refresher) disposablePVCs(ctx context.Context, item *record.Item) (disp
 // namespace. Without an answer, it returns none. Then no plan names their PVCs, which block the Namespace.
 func (r *refresher) templatesOfOtherComponents(ctx context.Context, namespace string) (templates loss.Mounts) {
 	labels := r.in.Access.OwnerLabels()
-	sets, _ := r.in.Access.ProviderCluster().List(ctx, statefulSetType, namespace, labels.Owner())
+	sets, _ := r.in.Access.ProviderCluster().List(ctx, cluster.BuiltinType(object.StatefulSetKind), namespace, labels.Owner())
 	for _, set := range sets {
 		if labels.OwnerOf(&set).Hash == r.in.Owner.Hash || labels.IsAdopted(&set) {
 			continue

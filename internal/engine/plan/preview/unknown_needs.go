@@ -14,7 +14,7 @@ import (
 func HasUnknownMounts(c component.Component, want *component.Want) bool {
 	// An export that is not known yet is still in the name as ${NAME}.
 	hasUnknownExport := func(mount loss.Mount) bool { return strings.Contains(mount.PVC.Name, "${") }
-	return hasUnknownVariableAt(c, want, mountFields) ||
+	return HasUnknownVariableAt(c, want, mountFields) ||
 		slices.ContainsFunc(loss.MountsOf(want.ID, want.Object.Object), hasUnknownExport)
 }
 
@@ -25,8 +25,8 @@ var (
 		`((Ref|/configMap|/secret|/imagePullSecrets/\d+)/name|/(secretName|serviceAccountName|optional|env|envFrom|imagePullSecrets))$`)
 )
 
-// hasUnknownVariableAt reports whether an unknown variable fills one of the fields.
-func hasUnknownVariableAt(c component.Component, want *component.Want, fields *regexp.Regexp) bool {
+// HasUnknownVariableAt reports whether an unknown variable fills one of the fields.
+func HasUnknownVariableAt(c component.Component, want *component.Want, fields *regexp.Regexp) bool {
 	isUnknown := func(variable string) bool { return slices.Contains(c.Unresolved, variable) }
 	return slices.ContainsFunc(want.Substituted, func(field object.Substituted) bool {
 		return fields.MatchString(field.Pointer) && slices.ContainsFunc(field.Names, isUnknown)
@@ -45,7 +45,7 @@ func (d *describer) markUnknownIfNeededMayStay(deleted []string) {
 	}
 
 	for _, want := range d.Rendered.Wants {
-		if HasUnknownMounts(d.Component, want) || hasUnknownVariableAt(d.Component, want, requirementFields) {
+		if HasUnknownMounts(d.Component, want) || HasUnknownVariableAt(d.Component, want, requirementFields) {
 			d.Planned.UnknownChange[want.Key] = true
 		}
 	}

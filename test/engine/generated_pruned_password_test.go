@@ -145,3 +145,23 @@ func TestATakeoverKeepsThePasswordOfARemovedDatabase(t *testing.T) {
 	s.mustApply()
 	s.compare(password, s.serverPassword())
 }
+
+func TestASecretThatAPredecessorHasLeftReturnsWithItsPassword(t *testing.T) {
+	t.Parallel()
+	const name = `"{{ .Values.secret }}"`
+	login := strings.Replace(drawnLogin, "name: login", "name: "+name, 1)
+	s := newRig(t).chartStory("c", login+"\n---\n"+readingSecret(name, dbWith("")))
+	s.setValues(map[string]any{"secret": "login"})
+	s.mustApply()
+	password := s.loginData("password")
+
+	// The successor draws another password, for another Secret.
+	s.deleteForSuccessor("renamed")
+	s.component.Name = "renamed"
+	s.setValues(map[string]any{"secret": "other"})
+	s.mustApply()
+
+	s.setValues(map[string]any{"secret": "login"})
+	s.mustApply()
+	s.compare(password, s.loginData("password"))
+}

@@ -120,7 +120,7 @@ func TestOnlyItsOwnLeftoversNeedNoApproval(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", annotatedMap("left", "", "new"))
-	key, value := s.engine.Access().OwnerLabels().DisownedAnnotation(s.mustPlan().Preview.Baseline.Owner)
+	key, value := s.engine.Access().OwnerLabels().DisownedAnnotation(s.mustPlan().Preview.Baseline.Owner, component.Owner{})
 	r.create(annotatedMap("left", key+": '"+value+"'", "former"))
 
 	s.wantOverwrites(s.mustPlan())

@@ -63,7 +63,7 @@ func TestWhichKeptSecretsGoWithTheirNamespace(t *testing.T) {
 			s := session.New(session.Options{AnnotationPrefix: "example.com", FieldManager: "ours"})
 			owner := component.NewOwner("id", "n", "c")
 			g := NewSafeguard(s, &session.Peers{}, owner, component.Component{}, nil)
-			key, value := s.OwnerLabels().DisownedAnnotation(owner)
+			key, value := s.OwnerLabels().DisownedAnnotation(owner, component.Owner{})
 			meta := metav1.ObjectMeta{
 				Namespace:     "n",
 				Name:          "login",

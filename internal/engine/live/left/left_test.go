@@ -32,7 +32,7 @@ func TestTheNameOfTheFormerOwner(t *testing.T) {
 	owner := component.NewOwner("cluster", "shop", "my-db")
 	former := component.NewOwner("cluster", "shop", "old")
 	released := func(by, successor component.Owner) map[string]string {
-		key, value := labels.DisownedForAnnotation(by, successor)
+		key, value := labels.DisownedAnnotation(by, successor)
 		return map[string]string{key: value}
 	}
 	helm := map[string]string{"meta.helm.sh/release-name": "my-db", "meta.helm.sh/release-namespace": "shop"}

@@ -101,7 +101,7 @@ func TestWhichLookupsSayNothingAboutAnObject(t *testing.T) {
 
 func TestWhichFoundObjectIsAKeptSecret(t *testing.T) {
 	labels := offline().Inputs.Access.OwnerLabels()
-	kept := testinput.Annotation(labels.DisownedAnnotation(component.NewOwner("cluster", "app", "web")))
+	kept := testinput.Annotation(labels.DisownedAnnotation(component.NewOwner("cluster", "app", "web"), component.Owner{}))
 	for name, c := range map[string]struct {
 		id, part string
 		want     bool

@@ -208,7 +208,7 @@ func TestWhichLookedUpObjectsAreTheComponents(t *testing.T) {
 	}{
 		"it has our label":               {ownedBy("web"), ReleaseState{}, true},
 		"it has that of another":         {ownedBy("db"), ReleaseState{record: &record.Record{}}, false},
-		"a predecessor has left it":      {testinput.Annotation(access.OwnerLabels().DisownedAnnotation(component.Owner{})), ReleaseState{}, true},
+		"a predecessor has left it":      {testinput.Annotation(access.OwnerLabels().DisownedAnnotation(component.Owner{}, component.Owner{})), ReleaseState{}, true},
 		"it is in the Helm release":      {"{}", ReleaseState{HelmObjects: []object.ID{testinput.ID(aSecret)}}, true},
 		"another object is":              {"{}", ReleaseState{HelmObjects: []object.ID{testinput.ID(aPVC)}}, false},
 		"a create finds it left over":    {kept, ReleaseState{Creates: true}, true},

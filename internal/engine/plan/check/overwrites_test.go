@@ -65,7 +65,7 @@ func TestWhichChangesNeedANamedOverwrite(t *testing.T) {
 	changed := testinput.Object(adoptedWidget, "spec: {a: new}")
 	equal := testinput.Object(adoptedWidget, former)
 	leftBy := func(owner component.Owner) testchange.Trait {
-		return testchange.Live(former, testinput.Annotation(adopterLabels.DisownedAnnotation(owner)))
+		return testchange.Live(former, testinput.Annotation(adopterLabels.DisownedAnnotation(owner, component.Owner{})))
 	}
 	// The component has set the label at noon. Another manager has written at the given hour.
 	labelled := func(hash, hour, subresource string) testchange.Trait {

@@ -64,6 +64,7 @@ func (l *ledgerStory) checkLawsOfFinishedCommand() {
 	l.settled = now
 	l.consents.startsEmpty = false
 	l.lastWasKilled = false
+	l.droppedInKill = nil
 	l.lostTrack = false
 }
 
@@ -124,7 +125,7 @@ func (l *ledgerStory) usedByComponent(now clusterView) sets.Set[string] {
 	inUse := sets.New[string]()
 	for id, live := range now {
 		if l.isInState(id, live) {
-			inUse.Insert(id, "Namespace/"+live.GetNamespace())
+			inUse.Insert(id, "Namespace/"+live.GetNamespace(), "Namespace/"+l.component.Namespace)
 			inUse.Insert(l.needsOf(live)...)
 		}
 	}
@@ -136,9 +137,6 @@ func (l *ledgerStory) remember(now clusterView, inUse sets.Set[string]) {
 	for id, live := range now {
 		if l.isInState(id, live) {
 			l.everInState.Insert(id)
-		} else if inUse.Has(id) {
-			// A Namespace is one without a manifest from now on. The manual says that it stays without a label.
-			l.everInState.Delete(id)
 		}
 
 		if inUse.Has(id) {
@@ -196,13 +194,13 @@ func (l *ledgerStory) isOfChart(id string, live *unstructured.Unstructured) bool
 	return !isBookkeeping && name != tenantName && name != existingLoginName
 }
 
-// noteKill follows a killed apply. The manual says that a PVC gets no label if such an apply has changed its workload.
+// noteKill follows a killed apply. If that has taken a PVC from a workload, only the record still knows the PVC.
 func (l *ledgerStory) noteKill(before, now clusterView) {
 	l.lastWasKilled = true
 	for id, former := range before {
 		claim := claimOfServer(former)
 		if now[claim] != nil && now[id] != nil && claimOfServer(now[id]) != claim {
-			l.untracked.Insert(now[claim].GetUID())
+			l.droppedInKill = append(l.droppedInKill, now[claim].GetUID())
 		}
 	}
 }
@@ -217,7 +215,9 @@ type lawMemory struct {
 	lastWasKilled, lostTrack bool
 	// untracked are the objects of which neither the record nor the state can know after a kill.
 	untracked sets.Set[types.UID]
-	breaches  []string
+	// droppedInKill are the PVCs that a workload has lost since the last command that has succeeded.
+	droppedInKill []types.UID
+	breaches      []string
 }
 
 // checkNoNamespaceIsLeft ends a story.

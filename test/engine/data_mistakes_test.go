@@ -262,6 +262,7 @@ func (l *ledgerStory) runUntilDone(run ledgerRun) (refused bool) {
 func (l *ledgerStory) loseRecord() {
 	l.note("   the record is lost")
 	l.lostTrack = l.lostTrack || l.lastWasKilled
+	l.untracked.Insert(l.droppedInKill...)
 	l.removeIfPresent("Secret/" + l.component.Namespace + "/component.ledger")
 }
 

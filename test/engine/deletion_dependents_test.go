@@ -99,6 +99,21 @@ func TestACRDThatStaysKeepsItsOperator(t *testing.T) {
 		})
 	}
 
+	t.Run("although it has no label while the component has an instance", func(t *testing.T) {
+		t.Parallel()
+		s := start(t, false)
+		ours := gadgetWith("name: ours") + "\n---\n"
+		s.write(gadgetOperator + ours + configMap("x"))
+		s.mustApply()
+		s.wantUnlabelled(gadgetTypeID)
+
+		s.write(ours + configMap("x"))
+		warnings := s.planWarnings()
+		_, err := s.apply()
+		s.wantSays(warnings, losesSupport)
+		s.wantError(err, losesSupport, "would lose Deployment.apps/NAMESPACE/operator")
+	})
+
 	t.Run("unless it returns with a renamed operator", func(t *testing.T) {
 		t.Parallel()
 		s := start(t, false)

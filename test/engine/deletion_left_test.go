@@ -285,19 +285,58 @@ func TestThePlanOfADestroyFindsLeftDataInOtherNamespacesAndCustomResources(t *te
 }
 
 // A user who deletes by the label would otherwise delete the running component.
-func TestANamespaceWithObjectsOfTheComponentIsNotLabelled(t *testing.T) {
+func TestTheLabelFollowsTheUseOfAnObject(t *testing.T) {
 	t.Parallel()
-	inside := inOwnNamespace(configMap("inside")) + "\n---\n"
-	for name, remaining := range map[string]string{"an object remains in it": inside, "all objects leave with it": ""} {
+	for name, c := range map[string]struct{ left, id, user string }{
+		"a Namespace with an object": {ownNamespace, ownNamespaceID, inOwnNamespace(configMap("inside"))},
+		"a CRD with an instance":     {gadgetType, gadgetTypeID, gadgetWith("name: ours, namespace: NAMESPACE")},
+		"an orphan that is mounted":  {claimNamed("data, annotations: {" + keptByPolicy + "}"), dataClaim, mounting("store", "data")},
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newRig(t).story("c", ownNamespace+inside+configMap("x"))
-			s.leaves(s.parse(ownNamespace)[0])
+			user := "\n---\n" + c.user + "\n---\n"
+			s := newRig(t).story("c", c.left+user+configMap("x"))
+			s.leaves(s.parse(c.left)[0])
 			s.mustApply()
+			owner := s.ownerNamed("c")
 
-			s.write(remaining + configMap("x"))
+			// The second round uses an object that already has the label.
+			for _, end := range []func(){func() { s.write(configMap("x")); s.mustApply() }, func() { s.mustDestroy() }} {
+				s.write(user + configMap("x"))
+				s.mustApply()
+				s.wantUnlabelled(c.id)
+				end()
+				s.wantLeftBy(owner, c.id)
+			}
+		})
+	}
+}
+
+func TestAPVCThatAFailedApplyHasDroppedGetsTheLabelLater(t *testing.T) {
+	t.Parallel()
+	for name, destroys := range map[string]bool{"from the next apply": false, "from a destroy": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newRig(t).story("c", dbWith("")+setWithClaims("other"))
+			s.component.Defaults.Update = component.UpdateRecreate
 			s.mustApply()
-			s.compare(remaining == "", s.engine.Access().OwnerLabels().IsLeftBy(s.mustLive(ownNamespaceID), s.ownerNamed("c")))
+			owner := s.ownerNamed("c")
+
+			without := workload("StatefulSet", "db", "") + setWithClaims("other")
+			s.write(without + failingLater)
+			_, err := s.apply()
+			s.wantError(err, "Job")
+			s.wantUnlabelled(leftPVC)
+
+			if destroys {
+				s.mustDestroy()
+			} else {
+				s.write(without)
+				s.mustApply()
+				s.wantUnlabelled("PersistentVolumeClaim/data-other-0")
+			}
+			s.wantLeftBy(owner, leftPVC)
+			s.wantReleased(leftPVC)
 		})
 	}
 }

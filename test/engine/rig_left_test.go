@@ -58,15 +58,29 @@ func (k knownWorkload) uses(w sentRequest) bool {
 	obj := &unstructured.Unstructured{Object: map[string]any{"spec": k.content["spec"]}}
 	obj.SetGroupVersionKind(k.id.GroupKind().WithVersion("v1"))
 	obj.SetNamespace(k.id.Namespace)
-	pvc := object.ID{Kind: object.PVCKind.Kind, Namespace: w.namespace, Name: w.name}
+	pvc := claimOf(w)
 	return slices.ContainsFunc(object.NeededByPods(obj), w.isFor) || w.isFor(pvc) && loss.MountsOf(k.id, k.content).Cover(pvc)
 }
 
-// marksWhatWorkloadsUse reports whether a write only follows the use of an object by the component's workloads. That
+// marksWhatWorkloadsUse reports whether a write only follows the use of an object by the component's objects. That
 // happens when these are written or deleted, whatever the wave of the object.
 func (o *orderRules) marksWhatWorkloadsUse(rec *record.Record, w sentRequest) bool {
 	uses := func(k knownWorkload) bool { return k.uses(w) }
-	return w.onlyMarksAsLeft() && slices.ContainsFunc(slices.Concat(o.workloads, workloadsOf(rec.Inventory)), uses)
+	isBorrowed := func(b record.Borrowed) bool {
+		return w.isFor(b.ID) || w.isFor(claimOf(w)) && b.Covers(claimOf(w))
+	}
+	isRoot := func(item record.Item) bool {
+		_, group, _ := strings.Cut(w.name, ".")
+		return w.isFor(object.ID{Kind: "Namespace", Name: item.ID.Namespace}) ||
+			group == item.ID.Group && w.isFor(object.ID{Group: object.CRDKind.Group, Kind: object.CRDKind.Kind, Name: w.name})
+	}
+	isUsed := slices.ContainsFunc(slices.Concat(o.workloads, workloadsOf(rec.Inventory)), uses)
+	return w.onlyMarksAsLeft() && (isUsed || slices.ContainsFunc(rec.Borrowed, isBorrowed) || slices.ContainsFunc(rec.Inventory, isRoot))
+}
+
+// claimOf returns the PVC with the name of a request's object.
+func claimOf(w sentRequest) object.ID {
+	return object.ID{Kind: object.PVCKind.Kind, Namespace: w.namespace, Name: w.name}
 }
 
 // isUnowned reports whether an object lacks the label of an owner. It may have that of a former one.
@@ -74,3 +88,5 @@ func (r *rig) isUnowned(id string) bool {
 	r.Helper()
 	return r.mustLive(id).GetLabels()["terraform-provider-component/owner-id"] == ""
 }
+
+const gadgetTypeID = "CustomResourceDefinition.apiextensions.k8s.io/gadgets.GROUP"

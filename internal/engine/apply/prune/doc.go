@@ -32,6 +32,7 @@
 //
 //   - Which objects are orphaned because no plan has announced the loss of their data? kept_data.go reports them.
 //   - What gets the label of a former owner? left.go, unless users.go finds it in use. unlabel.go removes that label.
+//   - What gets that label later? borrowed.go.
 //   - Does Helm get the fields of objects that stay? hand_back.go.
 //   - Which objects wait for finalizers? finalizers.go.
 package prune

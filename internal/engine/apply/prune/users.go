@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/leave"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -91,17 +92,19 @@ type Users struct {
 	recorded  map[object.ID]bool
 	fates     map[object.ID]leave.Fate
 
-	mu          sync.Mutex
-	byNamespace map[string]needIndex
+	mu sync.Mutex
+	// own are the needs of the component's remaining workloads, and all also those of others, by namespace.
+	own, all map[string]needIndex
 }
 
 // NewUsers takes the objects of a component, and the fates of all those that leave it.
 func NewUsers(inventory []record.Item, removals leave.Fates) *Users {
 	u := &Users{
-		inventory:   slices.Clone(inventory),
-		recorded:    map[object.ID]bool{},
-		fates:       map[object.ID]leave.Fate{},
-		byNamespace: map[string]needIndex{},
+		inventory: slices.Clone(inventory),
+		recorded:  map[object.ID]bool{},
+		fates:     map[object.ID]leave.Fate{},
+		own:       map[string]needIndex{},
+		all:       map[string]needIndex{},
 	}
 	for _, item := range inventory {
 		u.recorded[item.ID] = true
@@ -112,21 +115,53 @@ func NewUsers(inventory []record.Item, removals leave.Fates) *Users {
 	return u
 }
 
-// isInUse reports whether a workload that outlives the removal needs an object. It knows the component's own workloads,
-// and the Deployments and StatefulSets of others, which it lists once for each namespace. A Namespace is in use while
-// the component has objects in it.
-func (r *Remover) isInUse(ctx context.Context, id object.ID) (bool, error) {
+// isUsedByComponent reports whether an object that stays in the component needs another one. It sends no request.
+func (r *Remover) isUsedByComponent(b record.Borrowed) bool {
 	u := r.Users
-	if u != nil && id.GroupKind() == object.NamespaceKind {
-		return u.keepsObjectsIn(id.Name), nil
+	if u == nil {
+		return false
 	}
-	if u == nil || !object.PodsMayNeed(id) {
-		return false, nil
+
+	switch b.ID.GroupKind() {
+	case object.NamespaceKind:
+		// The record has the generated passwords.
+		_, home, _, _ := component.LiveOwner{ID: r.Owner.ID}.ParseID()
+		hasRecord := r.Occasion == InUpdate && home == b.ID.Name
+		return hasRecord || u.keepsAny(func(id object.ID) bool { return id.Namespace == b.ID.Name })
+	case object.CRDKind:
+		_, group, _ := strings.Cut(b.ID.Name, ".")
+		return u.keepsAny(func(id object.ID) bool { return id.Group == group && (id.Kind == b.Defines || b.Defines == "") })
+	}
+	if !object.PodsMayNeed(b.ID) {
+		return false
 	}
 
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	if known, found := u.byNamespace[id.Namespace]; found {
+	needed, known := u.own[b.ID.Namespace]
+	if !known {
+		needed = r.needsOfRemaining(b.ID.Namespace).index()
+		u.own[b.ID.Namespace] = needed
+	}
+	if b.Template {
+		// A workload that names the first PVC does not use those of the other replicas.
+		return needed.templates.Cover(b.ID)
+	}
+	return needed.has(b.ID)
+}
+
+// isInUse is like [Remover.isUsedByComponent] for a single object. It also knows the Deployments and StatefulSets of
+// others, which it lists once for each namespace.
+func (r *Remover) isInUse(ctx context.Context, b record.Borrowed) (bool, error) {
+	u := r.Users
+	id := b.ID
+	if u == nil || !object.PodsMayNeed(id) {
+		return r.isUsedByComponent(b), nil
+	}
+
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if known, found := u.all[id.Namespace]; found {
 		return known.has(id), nil
 	}
 
@@ -145,15 +180,20 @@ func (r *Remover) isInUse(ctx context.Context, id object.ID) (bool, error) {
 		}
 	}
 
-	u.byNamespace[id.Namespace] = remaining.index()
-	return u.byNamespace[id.Namespace].has(id), nil
+	u.all[id.Namespace] = remaining.index()
+	return u.all[id.Namespace].has(id), nil
 }
 
-// keepsObjectsIn reports whether the component still has an object in a namespace after the removal.
-func (u *Users) keepsObjectsIn(namespace string) bool {
+// keeps reports whether an object belongs to the component after the removal.
+func (u *Users) keeps(id object.ID) bool {
+	_, leaves := u.fates[id]
+	return u.recorded[id] && !leaves
+}
+
+// keepsAny reports whether a condition holds for an existing object that belongs to the component after the removal.
+func (u *Users) keepsAny(holds func(object.ID) bool) bool {
 	return slices.ContainsFunc(u.inventory, func(item record.Item) bool {
-		_, leaves := u.fates[item.ID]
-		return item.ID.Namespace == namespace && !leaves && !item.MayBeAbsent()
+		return holds(item.ID) && u.keeps(item.ID) && !item.MayBeAbsent()
 	})
 }
 

@@ -106,12 +106,17 @@ func (g Safeguard) crdsLeftEarlier(ctx context.Context, removals leave.Fates, ch
 	ctx, done := g.acquire(ctx)
 	defer done()
 	labels := g.access.OwnerLabels()
-	left, _ := g.access.ProviderCluster().ListMetadata(ctx, cluster.BuiltinType(crd.Kind), "", labels.LeftSelector(g.owner))
+	selector := labels.LeftSelector(g.owner)
+	if slices.ContainsFunc(g.borrowed, func(b record.Borrowed) bool { return b.ID.GroupKind() == crd.Kind }) {
+		selector = "!" + labels.Owner() // A CRD lacks the label while the component has instances of it.
+	}
+	left, _ := g.access.ProviderCluster().ListMetadata(ctx, cluster.BuiltinType(crd.Kind), "", selector)
 
 	for _, live := range left {
 		id := object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: live.Name}
 		returns := slices.ContainsFunc(changes, func(c *decide.Change) bool { return c.ID == id })
-		if returns || labels.OwnerOf(&live).Hash != "" || g.movesAway(id) {
+		isBorrowed := slices.ContainsFunc(g.borrowed, func(b record.Borrowed) bool { return b.ID == id })
+		if returns || !isBorrowed && !labels.IsLeftBy(&live, g.owner) || labels.OwnerOf(&live).Hash != "" || g.movesAway(id) {
 			continue
 		}
 

@@ -125,6 +125,8 @@ type Record struct {
 	PendingRecreations []Successor `json:"successors,omitempty"`
 	// Namespaces are those that the provider has created without a manifest. They are never deleted.
 	Namespaces []string `json:"namespaces,omitempty"`
+	// Borrowed are the objects that may still have to get the label of a former owner.
+	Borrowed []Borrowed `json:"borrowed,omitempty"`
 	// Exports are the exported fields of live objects, by name.
 	Exports map[string]Export `json:"exports,omitempty"`
 	// Waves are those that the last apply has numbered. The inventory lacks a wave that only waits.

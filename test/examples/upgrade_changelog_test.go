@@ -26,12 +26,12 @@ type edit struct {
 	after  string
 }
 
-// editsOfChangelog returns the edits that the steps from the last release print, in their order.
+// editsOfChangelog returns the edits that the steps from format 15 and later print, in their order.
 func editsOfChangelog(t *testing.T) (edits []edit) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root, "CHANGELOG.md"))
 	must(t, err)
-	steps, _, _ := strings.Cut(string(text), "\n### Upgrade steps for earlier builds\n")
+	steps, _, _ := strings.Cut(string(text), "\n#### From format 14 or lower\n")
 	for _, block := range diffBlock.FindAllStringSubmatch(steps, -1) {
 		for _, found := range hunk.FindAllStringSubmatch(block[1], -1) {
 			pattern := strings.NewReplacer(" ", " +", "NAME", `(\w+)`).Replace(regexp.QuoteMeta(found[1]))
@@ -69,7 +69,7 @@ const sensitiveFile = "quiet-otter-4711"
 func TestUpgradesByTheChangelog(t *testing.T) {
 	testneed.Long(t)
 	u := newUpgrade(t)
-	_, earlier := buildCommit(t, lastRelease)
+	_, earlier := buildCommit(t, releaseOfFormat15)
 
 	for name, c := range map[string]struct {
 		// without are the files of the other form of plans.

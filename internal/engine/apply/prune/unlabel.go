@@ -82,7 +82,7 @@ func (u *Unlabeller) newRoots(rec *record.Record, changes []*decide.Change) (roo
 		u.roots[id] = true
 	}
 	for _, change := range changes {
-		if change.Recorded != nil || change.IsOwnedByOthers() {
+		if change.Recorded != nil || change.NeedsNoWrite() || change.IsOwnedByOthers() {
 			continue
 		}
 		// Only a namespace with a manifest ever gets the label.

@@ -208,7 +208,7 @@ resource "terraform_data" "host" {
 	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: other-two}, data: {a: theirs}}")[0])
 	s.expectSays(s.plan(), "The objects of component NAMESPACE/web are not known yet", "post_build.substitute.host",
 		"details = (known after apply)")
-	s.expectSays(s.applyFails(), "overwrites only what you have approved", "inconsistent final plan")
+	s.expectSays(s.applyFails(), "it stops on purpose", "inconsistent final plan")
 	s.expectPrinted("theirs", "ConfigMap/NAMESPACE/other-two", "data", "a")
 	s.expectSays(s.apply(), "1 existing object will be adopted by component NAMESPACE/web", "ConfigMap/NAMESPACE/other-two   no owner")
 	s.expectExists("ConfigMap/NAMESPACE/other-two")

@@ -25,7 +25,7 @@ data: {role: "{{ .Values.role }}"}
 resource "terraform_data" "role" { input = "first" }
 `
 	unknownRole    = "values = [yamlencode({ role = terraform_data.role.output })]"
-	deliberateStop = "overwrites only what you have approved"
+	deliberateStop = "it stops on purpose. Then plan again."
 )
 
 func (s *story) createMapOfRole(name, data string) {
@@ -50,13 +50,14 @@ func TestAccAnUnknownValueOverwritesNothingUnseen(t *testing.T) {
 
 	s.expectOmits(s.plan("-out=saved.tfplan"), "overwrites")
 	said := s.applySaved(failure)
-	s.expectSays(said, "Component NAMESPACE/web "+deliberateStop, "That stop is deliberate", "run terraform plan again",
-		"Error: Provider produced inconsistent final plan", ".overwrites")
+	s.expectSays(said, "ConfigMap/NAMESPACE/web", deliberateStop, "Error: Provider produced inconsistent final plan", ".overwrites")
 	s.expectRole("web", "only-copy")
 	s.expectGone("Secret/NAMESPACE/component.web")
 
-	s.expectSays(s.apply(), `overwrites = "ConfigMap/NAMESPACE/web"`, ".data.role: differs from values.role",
+	said = s.apply()
+	s.expectSays(said, "overwrites = <<-EOT ConfigMap/NAMESPACE/web", ".data.role: differs from values.role",
 		"To see the hidden live text, run: kubectl get configmap/web -n NAMESPACE -o yaml")
+	s.expectOmits(said, "inconsistent")
 	s.expectRole("web", "first")
 
 	// A replacement must not stop after its deletion, although the orphaned ConfigMap then has no owner.

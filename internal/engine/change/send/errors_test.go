@@ -11,7 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -89,7 +89,7 @@ func TestWhenOtherManagersMayBeTheCause(t *testing.T) {
 	console := managing("rancher", "port")
 	scaler := managing("scaler", "replicas")
 	scaler.Subresource = "scale"
-	labeller := cluster.WithFields(metav1.ManagedFieldsEntry{Manager: "labeller"},
+	labeller := fieldmanager.WithFields(metav1.ManagedFieldsEntry{Manager: "labeller"},
 		fieldpath.NewSet(fields.PathOf("/metadata/labels/a"), fields.PathOf("/status/phase")))
 	managedBy := func(entries ...metav1.ManagedFieldsEntry) func(*decide.Change) {
 		return func(c *decide.Change) { c.Live.SetManagedFields(entries) }

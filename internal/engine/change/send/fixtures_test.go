@@ -14,7 +14,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
@@ -73,7 +73,7 @@ func wantFields(t *testing.T, what string, got *fieldpath.Set, pointers string) 
 
 // managing returns the entry of a manager that has applied some fields of spec.
 func managing(manager, pointers string) metav1.ManagedFieldsEntry {
-	return cluster.WithFields(metav1.ManagedFieldsEntry{Manager: manager, Operation: metav1.ManagedFieldsOperationApply}, specFields(pointers))
+	return fieldmanager.WithFields(metav1.ManagedFieldsEntry{Manager: manager, Operation: metav1.ManagedFieldsOperationApply}, specFields(pointers))
 }
 
 // invalid returns the error with which the API server refuses the content of an object.

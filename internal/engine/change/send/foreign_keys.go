@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -41,7 +42,7 @@ func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []stri
 	keys := fields.ForeignKeysOf(withoutAdditions.WithoutIgnored(change.Object.Object), additions)
 
 	// If the field managers cannot be read, the keys that a null removes are not named.
-	if managed, err := cluster.FieldsOf(change.Live.GetManagedFields()...); err == nil {
+	if managed, err := fieldmanager.FieldsOf(change.Live.GetManagedFields()...); err == nil {
 		keys.Removed = keys.Removed.Union(nulledKeys(change, managed).Leaves())
 	}
 	if keys.Kept.Empty() && keys.Removed.Empty() {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -94,11 +95,11 @@ func isOfSuccessor(entry metav1.ManagedFieldsEntry) bool { return entry.Manager 
 // that somebody has changed since the create stays with its new manager.
 func returnedManagers(former, live []metav1.ManagedFieldsEntry) ([]metav1.ManagedFieldsEntry, error) {
 	entries := slices.DeleteFunc(slices.Clone(live), isOfSuccessor)
-	written, err := cluster.FieldsOf(entries...)
+	written, err := fieldmanager.FieldsOf(entries...)
 	if err != nil {
 		return nil, err
 	}
-	unchanged, err := cluster.FieldsOf(live[slices.IndexFunc(live, isOfSuccessor)])
+	unchanged, err := fieldmanager.FieldsOf(live[slices.IndexFunc(live, isOfSuccessor)])
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +108,7 @@ func returnedManagers(former, live []metav1.ManagedFieldsEntry) ([]metav1.Manage
 	taken := written.Difference(unchanged)
 
 	for _, entry := range former {
-		fields, err := cluster.FieldsOf(entry)
+		fields, err := fieldmanager.FieldsOf(entry)
 		if err != nil {
 			return nil, err
 		}
@@ -115,16 +116,16 @@ func returnedManagers(former, live []metav1.ManagedFieldsEntry) ([]metav1.Manage
 
 		// A former manager that has written since the create already has an entry, which gets both sets.
 		at := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool {
-			return cluster.IsSameManager(e, entry)
+			return fieldmanager.IsSameManager(e, entry)
 		})
 		if at >= 0 {
-			since, err := cluster.FieldsOf(entries[at])
+			since, err := fieldmanager.FieldsOf(entries[at])
 			if err != nil {
 				return nil, err
 			}
-			entries[at] = cluster.WithFields(entries[at], fields.Union(since))
+			entries[at] = fieldmanager.WithFields(entries[at], fields.Union(since))
 		} else if !fields.Empty() {
-			entries = append(entries, cluster.WithFields(entry, fields))
+			entries = append(entries, fieldmanager.WithFields(entry, fields))
 		}
 	}
 	return entries, nil

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 )
 
 func TestFieldsOfASuccessorReturnToTheirManagers(t *testing.T) {
@@ -17,7 +17,7 @@ func TestFieldsOfASuccessorReturnToTheirManagers(t *testing.T) {
 		for _, name := range names {
 			set.Insert(fieldpath.MakePathOrDie("spec", name))
 		}
-		return cluster.WithFields(metav1.ManagedFieldsEntry{Manager: manager}, set)
+		return fieldmanager.WithFields(metav1.ManagedFieldsEntry{Manager: manager}, set)
 	}
 	former := entries{manages("ours", "a", "b"), manages("autoscaler", "replicas")}
 	for name, test := range map[string]struct{ live, want entries }{

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -75,17 +76,17 @@ func isServedAs(
 func mergeManagers(entries []metav1.ManagedFieldsEntry) ([]metav1.ManagedFieldsEntry, error) {
 	var merged []metav1.ManagedFieldsEntry
 	for _, entry := range entries {
-		at := slices.IndexFunc(merged, func(other metav1.ManagedFieldsEntry) bool { return IsSameManager(entry, other) })
+		at := slices.IndexFunc(merged, func(other metav1.ManagedFieldsEntry) bool { return fieldmanager.IsSameManager(entry, other) })
 		if at < 0 {
 			merged = append(merged, entry)
 			continue
 		}
 
-		both, err := FieldsOf(merged[at], entry)
+		both, err := fieldmanager.FieldsOf(merged[at], entry)
 		if err != nil {
 			return nil, err
 		}
-		merged[at] = WithFields(entry, both)
+		merged[at] = fieldmanager.WithFields(entry, both)
 	}
 	return merged, nil
 }

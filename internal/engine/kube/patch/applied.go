@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
@@ -22,7 +22,7 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 	ownEntries := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager != manager
 	})
-	own, err := cluster.FieldsOf(ownEntries...)
+	own, err := fieldmanager.FieldsOf(ownEntries...)
 	if err != nil {
 		return nil, err
 	}

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
@@ -192,7 +192,7 @@ func (r Result) Managers(written *unstructured.Unstructured) ([]metav1.ManagedFi
 		APIVersion: written.GetAPIVersion(),
 		FieldsType: "FieldsV1",
 	}
-	return append(entries, cluster.WithFields(own, r.patchedFields)), nil
+	return append(entries, fieldmanager.WithFields(own, r.patchedFields)), nil
 }
 
 // FieldsOf returns the fields that a patch sets or removes. leaves are all fields of its content that have no fields

@@ -10,7 +10,7 @@ import (
 	kjson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
@@ -33,13 +33,13 @@ func capture(obj *unstructured.Unstructured, path fieldpath.Path) (field Field, 
 		return field, nil // The patch adds the field, so there is no former value.
 	}
 	for _, entry := range obj.GetManagedFields() {
-		all, err := cluster.FieldsOf(entry)
+		all, err := fieldmanager.FieldsOf(entry)
 		if err != nil {
 			return field, err
 		}
 		held := fields.Filter(all, func(other fieldpath.Path) bool { return fields.IsBelow(other, path) })
 		if !held.Empty() {
-			field.Managers = append(field.Managers, cluster.WithFields(entry, held))
+			field.Managers = append(field.Managers, fieldmanager.WithFields(entry, held))
 		}
 	}
 	field.Value, err = json.Marshal(former)
@@ -66,8 +66,8 @@ func restore(
 ) (_ *unstructured.Unstructured, restored []Field, _ error) {
 	base := live.DeepCopy()
 	entries := withoutManager(live.GetManagedFields(), manager)
-	managed, errAll := cluster.FieldsOf(live.GetManagedFields()...)
-	others, errOthers := cluster.FieldsOf(entries...)
+	managed, errAll := fieldmanager.FieldsOf(live.GetManagedFields()...)
+	others, errOthers := fieldmanager.FieldsOf(entries...)
 	if err := errors.Join(errAll, errOthers); err != nil {
 		return nil, nil, err
 	}
@@ -133,7 +133,7 @@ func restoreManagers(entries []metav1.ManagedFieldsEntry, restored []Field) ([]m
 	for _, field := range restored {
 		for _, former := range field.Managers {
 			at := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
-				return cluster.IsSameManager(entry, former)
+				return fieldmanager.IsSameManager(entry, former)
 			})
 			if at < 0 {
 				// The manager has no entry any more, as when the patch has taken its only field.
@@ -141,11 +141,11 @@ func restoreManagers(entries []metav1.ManagedFieldsEntry, restored []Field) ([]m
 				continue
 			}
 
-			all, err := cluster.FieldsOf(entries[at], former)
+			all, err := fieldmanager.FieldsOf(entries[at], former)
 			if err != nil {
 				return nil, err
 			}
-			entries[at] = cluster.WithFields(entries[at], all)
+			entries[at] = fieldmanager.WithFields(entries[at], all)
 		}
 	}
 	return entries, nil

@@ -47,7 +47,7 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	argoCDEntries := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return !fieldmanager.IsArgoCDServer(entry)
 	})
-	fromArgoCDServer, err := cluster.FieldsOf(argoCDEntries...)
+	fromArgoCDServer, err := fieldmanager.FieldsOf(argoCDEntries...)
 	if err != nil {
 		return nil, err
 	}
@@ -156,11 +156,11 @@ func fieldsOfControllers(s *session.Access, live *unstructured.Unstructured) (*f
 		}
 	}
 
-	managed, err := cluster.FieldsOf(controllers...)
+	managed, err := fieldmanager.FieldsOf(controllers...)
 	if err != nil {
 		return nil, err
 	}
-	edited, err := cluster.FieldsOf(others...)
+	edited, err := fieldmanager.FieldsOf(others...)
 	if err != nil {
 		return nil, err
 	}

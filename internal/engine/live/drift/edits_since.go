@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -70,7 +69,7 @@ func (c Comparison) editSince(
 		if !counts(entry) {
 			continue
 		}
-		owned, err := cluster.FieldsOf(entry)
+		owned, err := fieldmanager.FieldsOf(entry)
 		if err != nil {
 			return nil, err
 		}

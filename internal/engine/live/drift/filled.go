@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -93,7 +93,7 @@ func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructu
 	ofIstiod := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager != "pilot-discovery"
 	})
-	managed, err := cluster.FieldsOf(ofIstiod...)
+	managed, err := fieldmanager.FieldsOf(ofIstiod...)
 	return webhook != nil && policy == "Fail" && err == nil && managed.Has(at)
 }
 

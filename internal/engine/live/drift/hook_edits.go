@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -40,7 +40,7 @@ func UnrecordedHookEdit(
 	if live == nil || item.Hook || item.OwnedByOthers || item.Digest == record.CreateOnceDigest {
 		return nil
 	}
-	taken, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+	taken, err := fieldmanager.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		mayBeOfHook := isPerson(s, entry) || hasProgram && s.Managers().IsController(entry)
 		return !mayBeOfHook
 	})...)

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -321,7 +321,7 @@ func contentOf(value *typed.TypedValue) (map[string]any, error) {
 
 // OwnFields returns the fields of a live object that this provider manages.
 func OwnFields(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
-	return cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+	return fieldmanager.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager != s.Options.FieldManager || entry.Subresource != ""
 	})...)
 }

@@ -167,7 +167,7 @@ func isRewritten(
 		if !isController || fieldmanager.IsArgoCDServer(entry) {
 			return false
 		}
-		owned, err := cluster.FieldsOf(entry)
+		owned, err := fieldmanager.FieldsOf(entry)
 		return err == nil && !fields.Filter(owned.Leaves(), isChangedWithin).Empty()
 	})
 }

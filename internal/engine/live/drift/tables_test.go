@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -117,7 +117,7 @@ func withManagers(live *unstructured.Unstructured, entries ...string) *unstructu
 		for _, pointer := range words[1:] {
 			set.Insert(keyedPath(pointer))
 		}
-		managed = append(managed, cluster.WithFields(metav1.ManagedFieldsEntry{
+		managed = append(managed, fieldmanager.WithFields(metav1.ManagedFieldsEntry{
 			Manager:     name,
 			Operation:   metav1.ManagedFieldsOperationApply,
 			Subresource: subresource,

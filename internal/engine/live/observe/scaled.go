@@ -6,7 +6,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -20,7 +19,7 @@ func IsScaledByController(s *session.Access, live *unstructured.Unstructured) bo
 	scalers := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Subresource != "scale" || s.Managers().Of(entry) != fieldmanager.Other
 	})
-	managed, err := cluster.FieldsOf(scalers...)
+	managed, err := fieldmanager.FieldsOf(scalers...)
 	return err == nil && managed.Has(fields.PathOf(object.Replicas))
 }
 

@@ -11,11 +11,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testinput"
 )
 
-// These are field sets.
-const (
-	replicas = `{"f:spec":{"f:replicas":{}}}`
-	paused   = `{"f:spec":{"f:paused":{}}}`
-)
+// replicas is a field set.
+const replicas = `{"f:spec":{"f:replicas":{}}}`
 
 type managers = []metav1.ManagedFieldsEntry
 
@@ -36,26 +33,6 @@ func TestWhichFieldsAnUpdateHasLeftToOthers(t *testing.T) {
 		got, err := fieldsLeftToOthers(session.New(session.Options{}), original)
 		if err != nil || got.Has(fieldpath.MakePathOrDie("spec", "replicas")) != c.want {
 			t.Errorf("%s: got %v, %v", name, got, err)
-		}
-	}
-}
-
-func TestWhenTheFieldManagersNeedNoSecondWrite(t *testing.T) {
-	helm, autoscaler := testinput.Applied("helm", paused), testinput.Applied("autoscaler", replicas)
-	damaged := testinput.Applied("helm", "[")
-	for name, c := range map[string]struct {
-		former, live managers
-		want         bool
-	}{
-		"they are listed in another order":  {managers{helm, autoscaler}, managers{autoscaler, helm}, true},
-		"the object has a further manager":  {managers{helm}, managers{helm, autoscaler}, false},
-		"an adoption has replaced Helm":     {managers{helm}, managers{testinput.Applied("provider", paused)}, false},
-		"Helm has other fields":             {managers{helm}, managers{testinput.Applied("helm", replicas)}, false},
-		"the former fields cannot be read":  {managers{damaged}, managers{helm}, false},
-		"the current fields cannot be read": {managers{helm}, managers{damaged}, false},
-	} {
-		if got := sameManagers(c.former, c.live); got != c.want {
-			t.Errorf("%s: got %t", name, got)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -75,16 +76,16 @@ func Object(
 	}
 
 	// Then the field managers, unless the write has already restored them.
-	entries, err := managersAfter(s, original, result.Live, changes.theirs)
+	owners, err := managersAfter(s, original, result.Live, changes.theirs)
 	if err != nil {
 		return result, err
 	}
-	if sameManagers(entries, result.Live.GetManagedFields()) {
+	if owners.Equal(fieldmanager.Read(result.Live)) {
 		return result, nil
 	}
 
 	awaitStatus(ctx, s, served, live, result.Live)
-	restored, err := s.Cluster.SetManagers(ctx, served, result.Live, entries)
+	restored, err := s.Cluster.SetManagers(ctx, served, result.Live, owners)
 	if err != nil {
 		return result, err
 	}

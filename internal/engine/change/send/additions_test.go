@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -32,11 +33,12 @@ func TestControllersShareWhatTheyHaveExtended(t *testing.T) {
 			change.Preserved.Additions = []fields.Addition{{Path: fields.PathOf("/spec/list")}}
 			change.Live.SetManagedFields(c.before)
 			written.SetManagedFields(c.written)
-			got, changed, err := withControllers(s, change, written)
+			got, err := withControllers(s, change, written)
+			changed := !got.Equal(fieldmanager.Read(written))
 			if err != nil || changed != (c.want != nil) {
 				t.Fatalf("changed: %v, error: %v", changed, err)
 			}
-			if diff := cmp.Diff(c.want, got); changed && diff != "" {
+			if diff := cmp.Diff(c.want, got.Entries()); changed && diff != "" {
 				t.Error(diff)
 			}
 		})

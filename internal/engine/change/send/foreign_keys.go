@@ -42,7 +42,7 @@ func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []stri
 	keys := fields.ForeignKeysOf(withoutAdditions.WithoutIgnored(change.Object.Object), additions)
 
 	// If the field managers cannot be read, the keys that a null removes are not named.
-	if managed, err := fieldmanager.FieldsOf(change.Live.GetManagedFields()...); err == nil {
+	if managed, err := fieldmanager.Read(change.Live).Fields(); err == nil {
 		keys.Removed = keys.Removed.Union(nulledKeys(change, managed).Leaves())
 	}
 	if keys.Kept.Empty() && keys.Removed.Empty() {

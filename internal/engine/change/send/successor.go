@@ -2,9 +2,8 @@ package send
 
 import (
 	"context"
-	"slices"
+	"errors"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
@@ -40,8 +39,7 @@ func Successor(
 	s.OwnerLabels().SetDigest(next, change.Digest)
 	next.SetUID(updated.GetUID())
 	// The successor has no status, so there are no such fields to return.
-	isOfStatus := func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource == "status" }
-	next.SetManagedFields(slices.DeleteFunc(updated.GetManagedFields(), isOfStatus))
+	next.SetManagedFields(fieldmanager.Read(updated).Without(fieldmanager.Owner.IsOfStatus).Entries())
 	return next
 }
 
@@ -79,54 +77,31 @@ func CreateSuccessor(
 func ReturnFields(
 	ctx context.Context, s *session.Access, served object.Type, successor, live *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
-	if !slices.ContainsFunc(live.GetManagedFields(), isOfSuccessor) {
+	owners := fieldmanager.Read(live)
+	if !owners.Any(fieldmanager.Named(successorManager)) {
 		return live, nil
 	}
-	entries, err := returnedManagers(successor.GetManagedFields(), live.GetManagedFields())
+	owners, err := returnedManagers(fieldmanager.Read(successor), owners)
 	if err != nil {
 		return nil, err
 	}
-	return s.Cluster.SetManagers(ctx, served, live, entries)
+	return s.Cluster.SetManagers(ctx, served, live, owners)
 }
-
-func isOfSuccessor(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == successorManager }
 
 // returnedManagers replaces the manager that has created a successor with the former managers. A field
 // that somebody has changed since the create stays with its new manager.
-func returnedManagers(former, live []metav1.ManagedFieldsEntry) ([]metav1.ManagedFieldsEntry, error) {
-	entries := slices.DeleteFunc(slices.Clone(live), isOfSuccessor)
-	written, err := fieldmanager.FieldsOf(entries...)
-	if err != nil {
-		return nil, err
-	}
-	unchanged, err := fieldmanager.FieldsOf(live[slices.IndexFunc(live, isOfSuccessor)])
-	if err != nil {
+func returnedManagers(former, live fieldmanager.Owners) (fieldmanager.Owners, error) {
+	isCreator := fieldmanager.Named(successorManager)
+	written, errWritten := live.Without(isCreator).Fields()
+	unchanged, errUnchanged := live.Where(isCreator).Fields()
+	if err := errors.Join(errWritten, errUnchanged); err != nil {
 		return nil, err
 	}
 
 	// The creator still has the fields that nobody has changed. A field that only others have is theirs now.
-	taken := written.Difference(unchanged)
-
-	for _, entry := range former {
-		fields, err := fieldmanager.FieldsOf(entry)
-		if err != nil {
-			return nil, err
-		}
-		fields = fields.Difference(taken)
-
-		// A former manager that has written since the create already has an entry, which gets both sets.
-		at := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool {
-			return fieldmanager.IsSameManager(e, entry)
-		})
-		if at >= 0 {
-			since, err := fieldmanager.FieldsOf(entries[at])
-			if err != nil {
-				return nil, err
-			}
-			entries[at] = fieldmanager.WithFields(entries[at], fields.Union(since))
-		} else if !fields.Empty() {
-			entries = append(entries, fieldmanager.WithFields(entry, fields))
-		}
+	former, err := former.Take(fieldmanager.Anybody, written.Difference(unchanged))
+	if err != nil {
+		return nil, err
 	}
-	return entries, nil
+	return live.Without(isCreator).Give(former...)
 }

@@ -4,20 +4,19 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 )
 
 func TestFieldsOfASuccessorReturnToTheirManagers(t *testing.T) {
-	type entries = []metav1.ManagedFieldsEntry
-	manages := func(manager string, names ...string) metav1.ManagedFieldsEntry {
+	type entries = fieldmanager.Owners
+	manages := func(manager string, names ...string) fieldmanager.Owner {
 		set := fieldpath.NewSet()
 		for _, name := range names {
 			set.Insert(fieldpath.MakePathOrDie("spec", name))
 		}
-		return fieldmanager.WithFields(metav1.ManagedFieldsEntry{Manager: manager}, set)
+		return fieldmanager.Owner{Entry: fieldmanager.Entry{Manager: manager}}.With(set)
 	}
 	former := entries{manages("ours", "a", "b"), manages("autoscaler", "replicas")}
 	for name, test := range map[string]struct{ live, want entries }{
@@ -36,7 +35,7 @@ func TestFieldsOfASuccessorReturnToTheirManagers(t *testing.T) {
 		},
 	} {
 		got, err := returnedManagers(former, test.live)
-		if diff := cmp.Diff(test.want, got); err != nil || diff != "" {
+		if diff := cmp.Diff(test.want.Entries(), got.Entries()); err != nil || diff != "" {
 			t.Errorf("%s: %v\n%s", name, err, diff)
 		}
 	}

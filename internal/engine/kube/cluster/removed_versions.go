@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,7 +35,7 @@ func RenewManagedFieldsVersions(
 	}
 
 	current := t.GVK.GroupVersion().String()
-	entries := live.GetManagedFields()
+	entries := c.ownersOf(live)
 	// removed has the answer for each version, so that each costs at most one request.
 	removed := map[string]bool{current: false}
 	renews := false
@@ -53,8 +52,8 @@ func RenewManagedFieldsVersions(
 		return live, nil
 	}
 
-	// A manager that has written in two versions may now have two equal entries.
-	merged, err := mergeManagers(entries)
+	// A manager that has written in two versions may now have two equal entries, of which the API server would keep one.
+	merged, err := fieldmanager.Owners{}.Give(entries...)
 	if err != nil {
 		return nil, err
 	}
@@ -70,23 +69,4 @@ func isServedAs(
 	t.Resource.Version = t.GVK.Version
 	_, err := c.resource(t, live.GetNamespace()).Get(ctx, live.GetName(), metav1.GetOptions{})
 	return ReasonOf(err) != NotServed
-}
-
-// mergeManagers unites the entries of the same manager. The API server would keep only the last one.
-func mergeManagers(entries []metav1.ManagedFieldsEntry) ([]metav1.ManagedFieldsEntry, error) {
-	var merged []metav1.ManagedFieldsEntry
-	for _, entry := range entries {
-		at := slices.IndexFunc(merged, func(other metav1.ManagedFieldsEntry) bool { return fieldmanager.IsSameManager(entry, other) })
-		if at < 0 {
-			merged = append(merged, entry)
-			continue
-		}
-
-		both, err := fieldmanager.FieldsOf(merged[at], entry)
-		if err != nil {
-			return nil, err
-		}
-		merged[at] = fieldmanager.WithFields(entry, both)
-	}
-	return merged, nil
 }

@@ -25,6 +25,6 @@ func isArgoCDSync(entry metav1.ManagedFieldsEntry) bool {
 // IsArgoCDServer reports whether an entry is of the server behind the web page and the CLI of Argo CD, and not of a
 // subresource. That server writes what people enter. Yet its role is not [Client], because it also drops empty values,
 // adds tokens to roles, and creates objects.
-func IsArgoCDServer(entry metav1.ManagedFieldsEntry) bool {
-	return entry.Subresource == "" && HasPrefix(entry, "argocd-server")
+func (o Owner) IsArgoCDServer() bool {
+	return o.Subresource == "" && HasPrefix(o.Entry, "argocd-server")
 }

@@ -1,4 +1,4 @@
-// Package fieldmanager says who is behind the name of a field manager.
+// Package fieldmanager says who is behind the name of a field manager, and which fields it has. Begin with [Owners].
 //
 // No table of names is complete, so the answer [Other] is a guess. A guess may keep a plan quiet about an
 // addition. It never deletes what the plan has not named, and never hides a change to a value that the user wrote.
@@ -66,26 +66,6 @@ func (r Roles) IsAdopted(entry metav1.ManagedFieldsEntry) bool {
 	return HasPrefix(entry, r.Adopted...) || (isArgoCDSync(entry) && adoptsArgoCD)
 }
 
-// IsController reports whether an entry is of an [Other] manager that has written the object itself. Writing
-// a subresource, such as the status, says nothing about the rest of an object.
-func (r Roles) IsController(entry metav1.ManagedFieldsEntry) bool {
-	return entry.Subresource == "" && r.Of(entry) == Other
-}
-
-// Among is like [Roles.Of], but also looks at all entries of the object. A tool that updates an object and reports its
-// status is its operator, and so counts as [Other]. An example is helm-controller on a HelmRelease.
-func (r Roles) Among(all []metav1.ManagedFieldsEntry, entry metav1.ManagedFieldsEntry) Role {
-	role := r.Of(entry)
-	reportsStatus := func(e metav1.ManagedFieldsEntry) bool { return e.Manager == entry.Manager && e.Subresource == "status" }
-
-	// A server-side apply deploys a manifest, so its manager stays a tool even if it also reports the status.
-	isUpdateByTool := role == Tool && entry.Operation == metav1.ManagedFieldsOperationUpdate
-	if isUpdateByTool && slices.ContainsFunc(all, reportsStatus) {
-		return Other
-	}
-	return role
-}
-
 // IsEmbeddedHelm reports whether a field manager is Helm under another name, and the provider takes over Helm's
 // fields. Helm's library names the manager after the program that embeds it. Apart from the Helm provider for
 // Terraform, such a manager is recognised by owning the annotation with the release's name. Hooks and CRDs do not have
@@ -106,15 +86,9 @@ func (r Roles) IsEmbeddedHelm(entry metav1.ManagedFieldsEntry) bool {
 // OwnsReleaseName reports whether an entry manages the annotation that names a Helm release.
 func OwnsReleaseName(entry metav1.ManagedFieldsEntry) bool {
 	const annotation = object.ReleaseNameAnnotation
-	if entry.FieldsV1 == nil {
-		return false
-	}
-
-	owned := fieldpath.NewSet()
-	text := entry.FieldsV1.GetRawBytes()
 	// The search in the text avoids parsing the fields of most entries.
-	return bytes.Contains(text, []byte(annotation)) && owned.FromJSON(bytes.NewReader(text)) == nil &&
-		owned.Has(fieldpath.MakePathOrDie("metadata", "annotations", annotation))
+	return entry.FieldsV1 != nil && bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(annotation)) &&
+		Owners{{Entry: entry}}.Has(fieldpath.MakePathOrDie("metadata", "annotations", annotation))
 }
 
 // HasPrefix reports whether the name of a manager begins with one of the prefixes.

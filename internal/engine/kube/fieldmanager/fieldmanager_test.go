@@ -8,6 +8,7 @@ import (
 
 func TestRoles(t *testing.T) {
 	roles := Roles{Own: "platform", Adopted: []string{"pulumi"}, Reclaimed: []string{"headlamp"}}
+	isController := func(entry Entry) bool { return ownersOf(roles, entry).Any(Owner.IsController) }
 	for want, names := range map[Role][]string{
 		Provider: {"platform", "terraform-provider-component/patch/shop/web", "terraform-provider-component/claims"},
 		Tool: {"helm", "Helm", "helm-controller", "Terraform", "terraform-provider-helm_v3", "HashiCorp", "kustomize-controller",
@@ -17,11 +18,11 @@ func TestRoles(t *testing.T) {
 	} {
 		for _, name := range names {
 			entry := metav1.ManagedFieldsEntry{Manager: name}
-			if got := roles.Of(entry); got != want || roles.IsController(entry) != (want == Other) {
-				t.Errorf("%q has the role %d, want %d. It is a controller: %t", name, got, want, roles.IsController(entry))
+			if got := roles.Of(entry); got != want || isController(entry) != (want == Other) {
+				t.Errorf("%q has the role %d, want %d. It is a controller: %t", name, got, want, isController(entry))
 			}
 			entry.Subresource = "status"
-			if roles.Of(entry) != want || roles.IsController(entry) {
+			if roles.Of(entry) != want || isController(entry) {
 				t.Errorf("%q changes its role, or is a controller, because it has written the status", name)
 			}
 		}

@@ -1,17 +1,37 @@
 package fieldmanager
 
 import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
+// Divide returns the fields that a takeover takes from the managers that takes selects, and those that managers keep.
+// A field with two managers can be in both sets. keep is that of [Owner.Takeable].
+func (all Owners) Divide(takes func(Entry) bool, keep *fieldpath.Set) (taken, held *fieldpath.Set, _ error) {
+	taken = fieldpath.NewSet()
+	held = fieldpath.NewSet()
+	for _, owner := range all {
+		takeable, stays, err := owner.Takeable(keep)
+		if err != nil {
+			return nil, nil, err
+		}
+
+		held = held.Union(stays)
+		if takes(owner.Entry) {
+			taken = taken.Union(takeable)
+		} else {
+			held = held.Union(takeable)
+		}
+	}
+	return taken, held, nil
+}
+
 // Takeable divides the fields of an entry into those that may be taken over and those that stay with its manager.
 // Fields stay if [mustStay] says so (reading-a-plan.md), or if they are in keep, which may
 // be nil. A list item or a map around such fields of keep stays, too, unless the entry loses another field in it.
-func Takeable(entry metav1.ManagedFieldsEntry, keep *fieldpath.Set) (taken, stays *fieldpath.Set, err error) {
-	all, err := FieldsOf(entry)
+func (o Owner) Takeable(keep *fieldpath.Set) (taken, stays *fieldpath.Set, err error) {
+	all, err := o.Fields()
 	if err != nil {
 		return nil, nil, err
 	}

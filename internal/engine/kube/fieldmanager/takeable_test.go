@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
@@ -36,7 +35,7 @@ func TestAnItemStaysWithItsManagerIfAllItsFieldsDo(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			taken, stays, err := Takeable(WithFields(metav1.ManagedFieldsEntry{}, c.managed), c.keep)
+			taken, stays, err := Owner{}.With(c.managed).Takeable(c.keep)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -3,10 +3,10 @@ package loss
 import (
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -54,18 +54,12 @@ func isPending(live *unstructured.Unstructured) bool {
 
 // managesSpecField reports whether a manager has written a field of the spec, or a part of it.
 func managesSpecField(live *unstructured.Unstructured, manager, field string) bool {
-	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		if entry.Manager != manager || entry.FieldsV1 == nil {
-			return false
-		}
+	managed, err := fieldmanager.Read(live).Where(fieldmanager.Named(manager)).Fields()
+	if err != nil {
+		return false
+	}
 
-		managed := fieldpath.NewSet()
-		if err := managed.FromJSON(entry.FieldsV1.GetRawReader()); err != nil {
-			return false
-		}
-
-		spec := managed.WithPrefix(fieldpath.FieldNameElement("spec"))
-		name := fieldpath.FieldNameElement(field)
-		return spec.Members.Has(name) || !spec.WithPrefix(name).Empty()
-	})
+	spec := managed.WithPrefix(fieldpath.FieldNameElement("spec"))
+	name := fieldpath.FieldNameElement(field)
+	return spec.Members.Has(name) || !spec.WithPrefix(name).Empty()
 }

@@ -3,7 +3,6 @@ package patch
 import (
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -19,10 +18,7 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 		return nil, nil // The object was never patched, or has been recreated since.
 	}
 
-	ownEntries := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Manager != manager
-	})
-	own, err := fieldmanager.FieldsOf(ownEntries...)
+	own, err := fieldmanager.Read(live).Where(fieldmanager.Named(manager)).Fields()
 	if err != nil {
 		return nil, err
 	}

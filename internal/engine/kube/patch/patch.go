@@ -179,20 +179,15 @@ func keepOrder(merged, before map[string]any, path fieldpath.Path) {
 
 // Managers returns the managers that an object should have after the write, from those that it has. The
 // patch manages all of its fields, even unchanged and removed ones, so that other components notice them.
-func (r Result) Managers(written *unstructured.Unstructured) ([]metav1.ManagedFieldsEntry, error) {
-	entries, err := restoreManagers(withoutManager(written.GetManagedFields(), r.manager), r.returned)
-	if err != nil || r.patchedFields.Empty() {
-		// Without patched fields, as when the patch is only taken back, its manager gets no entry.
-		return entries, err
-	}
-
-	own := metav1.ManagedFieldsEntry{
+func (r Result) Managers(written *unstructured.Unstructured) (fieldmanager.Owners, error) {
+	own := fieldmanager.Owner{Entry: fieldmanager.Entry{
 		Manager:    r.manager,
 		Operation:  metav1.ManagedFieldsOperationApply,
 		APIVersion: written.GetAPIVersion(),
 		FieldsType: "FieldsV1",
-	}
-	return append(entries, fieldmanager.WithFields(own, r.patchedFields)), nil
+	}}
+	others := fieldmanager.Read(written).Without(fieldmanager.Named(r.manager))
+	return others.Give(append(formerOwners(r.returned), own.With(r.patchedFields))...)
 }
 
 // FieldsOf returns the fields that a patch sets or removes. leaves are all fields of its content that have no fields

@@ -46,7 +46,7 @@ func write(t *testing.T, live *unstructured.Unstructured, previous *Undo, text s
 		t.Fatal(err)
 	}
 	live.Object = runtime.DeepCopyJSON(result.Object.Object)
-	live.SetManagedFields(entries)
+	live.SetManagedFields(entries.Entries())
 	return result.Undo
 }
 

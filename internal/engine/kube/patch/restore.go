@@ -3,9 +3,7 @@ package patch
 import (
 	"encoding/json"
 	"errors"
-	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	kjson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -32,14 +30,14 @@ func capture(obj *unstructured.Unstructured, path fieldpath.Path) (field Field, 
 	if !exists {
 		return field, nil // The patch adds the field, so there is no former value.
 	}
-	for _, entry := range obj.GetManagedFields() {
-		all, err := fieldmanager.FieldsOf(entry)
+	for _, owner := range fieldmanager.Read(obj) {
+		all, err := owner.Fields()
 		if err != nil {
 			return field, err
 		}
 		held := fields.Filter(all, func(other fieldpath.Path) bool { return fields.IsBelow(other, path) })
 		if !held.Empty() {
-			field.Managers = append(field.Managers, fieldmanager.WithFields(entry, held))
+			field.Managers = append(field.Managers, owner.With(held).Entry)
 		}
 	}
 	field.Value, err = json.Marshal(former)
@@ -65,9 +63,10 @@ func restore(
 	live *unstructured.Unstructured, manager string, undo *Undo,
 ) (_ *unstructured.Unstructured, restored []Field, _ error) {
 	base := live.DeepCopy()
-	entries := withoutManager(live.GetManagedFields(), manager)
-	managed, errAll := fieldmanager.FieldsOf(live.GetManagedFields()...)
-	others, errOthers := fieldmanager.FieldsOf(entries...)
+	all := fieldmanager.Read(live)
+	owners := all.Without(fieldmanager.Named(manager))
+	managed, errAll := all.Fields()
+	others, errOthers := owners.Fields()
 	if err := errors.Join(errAll, errOthers); err != nil {
 		return nil, nil, err
 	}
@@ -97,8 +96,8 @@ func restore(
 		restored = append(restored, field)
 	}
 
-	entries, err := restoreManagers(entries, restored)
-	base.SetManagedFields(entries)
+	owners, err := owners.Give(formerOwners(restored)...)
+	base.SetManagedFields(owners.Entries())
 	return base, restored, err
 }
 
@@ -123,30 +122,12 @@ func (f Field) restoreIn(content map[string]any, path fieldpath.Path, others *fi
 	return nil
 }
 
-// withoutManager returns the entries of all managers but one.
-func withoutManager(entries []metav1.ManagedFieldsEntry, manager string) []metav1.ManagedFieldsEntry {
-	return slices.DeleteFunc(entries, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == manager })
-}
-
-// restoreManagers returns the entries of managedFields in which the former managers have their restored fields again.
-func restoreManagers(entries []metav1.ManagedFieldsEntry, restored []Field) ([]metav1.ManagedFieldsEntry, error) {
+// formerOwners returns who has managed some fields before they were patched.
+func formerOwners(restored []Field) (former fieldmanager.Owners) {
 	for _, field := range restored {
-		for _, former := range field.Managers {
-			at := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
-				return fieldmanager.IsSameManager(entry, former)
-			})
-			if at < 0 {
-				// The manager has no entry any more, as when the patch has taken its only field.
-				entries = append(entries, former)
-				continue
-			}
-
-			all, err := fieldmanager.FieldsOf(entries[at], former)
-			if err != nil {
-				return nil, err
-			}
-			entries[at] = fieldmanager.WithFields(entries[at], all)
+		for _, entry := range field.Managers {
+			former = append(former, fieldmanager.Owner{Entry: entry})
 		}
 	}
-	return entries, nil
+	return former
 }

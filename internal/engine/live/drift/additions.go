@@ -1,11 +1,11 @@
 package drift
 
 import (
+	"errors"
 	"reflect"
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -22,7 +22,7 @@ import (
 // MayHaveAdditions reports whether [Projection.Additions] can find anything in a live object.
 func MayHaveAdditions(s *session.Access, live *unstructured.Unstructured) bool {
 	return toleratesAdditions(live.GroupVersionKind().GroupKind()) &&
-		slices.ContainsFunc(live.GetManagedFields(), s.Managers().IsController)
+		s.Managers().Read(live).Any(fieldmanager.Owner.IsControllerByName)
 }
 
 // Additions returns what controllers have added to the values of an object since it was applied. A value from
@@ -36,7 +36,8 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 		return nil, nil
 	}
 
-	managed, err := fieldsOfControllers(s, live)
+	owners := s.Managers().Read(live)
+	managed, err := fieldsOfControllers(owners)
 	if err != nil {
 		return nil, err
 	}
@@ -44,10 +45,7 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	if err != nil {
 		return nil, err
 	}
-	argoCDEntries := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return !fieldmanager.IsArgoCDServer(entry)
-	})
-	fromArgoCDServer, err := fieldmanager.FieldsOf(argoCDEntries...)
+	fromArgoCDServer, err := owners.Where(fieldmanager.Owner.IsArgoCDServer).Fields()
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +93,7 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 // such as a role of an AppProject.
 func (p *Projection) appendedByHand(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
 	appended := fieldpath.NewSet()
-	if !slices.ContainsFunc(live.GetManagedFields(), fieldmanager.IsArgoCDServer) {
+	if !fieldmanager.Read(live).Any(fieldmanager.Owner.IsArgoCDServer) {
 		return appended, nil
 	}
 
@@ -146,22 +144,10 @@ func (p *Projection) IgnoredAdditions(live *unstructured.Unstructured, patterns 
 
 // fieldsOfControllers returns the values that controllers manage. It leaves out those that they share with anybody but
 // the provider, such as kubectl or Helm, because such a value may be an edit.
-func fieldsOfControllers(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
-	var controllers, others []metav1.ManagedFieldsEntry
-	for _, entry := range live.GetManagedFields() {
-		if s.Managers().IsController(entry) {
-			controllers = append(controllers, entry)
-		} else if entry.Manager != s.Options.FieldManager {
-			others = append(others, entry)
-		}
-	}
-
-	managed, err := fieldmanager.FieldsOf(controllers...)
-	if err != nil {
-		return nil, err
-	}
-	edited, err := fieldmanager.FieldsOf(others...)
-	if err != nil {
+func fieldsOfControllers(owners fieldmanager.Owners) (*fieldpath.Set, error) {
+	managed, errManaged := owners.Where(fieldmanager.Owner.IsControllerByName).Fields()
+	edited, errEdited := owners.Without(fieldmanager.Owner.IsControllerByName).Without(fieldmanager.Owner.HasOurName).Fields()
+	if err := errors.Join(errManaged, errEdited); err != nil {
 		return nil, err
 	}
 	return managed.Leaves().Difference(edited), nil

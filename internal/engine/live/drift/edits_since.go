@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -34,12 +33,12 @@ type Edit struct {
 func (c Comparison) EditSince(
 	ctx context.Context, s *session.Access, written *unstructured.Unstructured,
 ) (*Edit, error) {
-	return c.editSince(ctx, s, written, func(entry metav1.ManagedFieldsEntry) bool { return isEditor(s, c.Live, entry) })
+	return c.editSince(ctx, s, written, isEditor)
 }
 
 // editSince returns the removed fields, and the changed ones whose manager counts.
 func (c Comparison) editSince(
-	ctx context.Context, s *session.Access, written *unstructured.Unstructured, counts func(metav1.ManagedFieldsEntry) bool,
+	ctx context.Context, s *session.Access, written *unstructured.Unstructured, counts func(fieldmanager.Owner) bool,
 ) (*Edit, error) {
 	if reflect.DeepEqual(comparablePart(c.Planned, written.Object, nil), comparablePart(c.Planned, c.Live.Object, nil)) {
 		// Only what no manifest has is different, such as the status. That usual case needs no schema.
@@ -65,19 +64,16 @@ func (c Comparison) editSince(
 	}
 
 	// Any other changed field is an edit if such a manager has it now.
-	for _, entry := range c.Live.GetManagedFields() {
-		if !counts(entry) {
-			continue
-		}
-		owned, err := fieldmanager.FieldsOf(entry)
+	for _, owner := range s.Managers().Read(c.Live).Where(counts) {
+		owned, err := owner.Fields()
 		if err != nil {
 			return nil, err
 		}
 		set := fields.Filter(changed, func(path fieldpath.Path) bool { return fields.Overlaps(owned, path) })
 		if !set.Empty() {
 			edit.Fields = edit.Fields.Union(set)
-			edit.Managers = jsonvalue.Union(edit.Managers, []string{entry.Manager})
-			edit.byHand = edit.byHand || s.Managers().EditsByHand(entry)
+			edit.Managers = jsonvalue.Union(edit.Managers, []string{owner.Manager})
+			edit.byHand = edit.byHand || s.Managers().EditsByHand(owner.Entry)
 		}
 	}
 
@@ -125,10 +121,9 @@ func (c Comparison) changedSince(
 
 // isEditor reports whether a field manager writes what people want: a deployment tool such as Helm, a client such as
 // kubectl, or the web page of Argo CD. A write of the status edits no applied field.
-func isEditor(s *session.Access, live *unstructured.Unstructured, entry metav1.ManagedFieldsEntry) bool {
-	role := s.Managers().Among(live.GetManagedFields(), entry)
-	edits := role == fieldmanager.Tool || role == fieldmanager.Client || fieldmanager.IsArgoCDServer(entry)
-	return edits && entry.Subresource != "status"
+func isEditor(o fieldmanager.Owner) bool {
+	edits := o.Role == fieldmanager.Tool || o.Role == fieldmanager.Client || o.IsArgoCDServer()
+	return edits && !o.IsOfStatus()
 }
 
 // isOmittedSince reports whether a missing field is an empty value that a controller has dropped from a custom
@@ -161,10 +156,10 @@ func (p *Projection) isOmittedSince(
 	value, _ := fields.At(written.Object, path)
 
 	// Find the controllers that have written since, which has changed their entries in managedFields.
-	writers := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		isController := s.Managers().Among(live.GetManagedFields(), entry) == fieldmanager.Other
-		isSameEntry := func(former metav1.ManagedFieldsEntry) bool { return reflect.DeepEqual(former, entry) }
-		return !isController || slices.ContainsFunc(written.GetManagedFields(), isSameEntry)
+	before := written.GetManagedFields()
+	writers := s.Managers().Read(live).Where(func(o fieldmanager.Owner) bool {
+		isSameEntry := func(former fieldmanager.Entry) bool { return reflect.DeepEqual(former, o.Entry) }
+		return o.Role == fieldmanager.Other && !slices.ContainsFunc(before, isSameEntry)
 	})
 	if fields.IsZero(value) {
 		// A controller that only drops false, "" or [] leaves no trace but its write of the status. So any write of a
@@ -175,8 +170,6 @@ func (p *Projection) isOmittedSince(
 	// For a 0, or a map of empty values, a controller must have written more than the status. Switches are maps that
 	// turn a feature on just by existing, such as "automated: {}" in Argo CD, so their removal is an edit. IsBlank
 	// recognises them by their key, so the value is wrapped in a map.
-	wroteObject := slices.ContainsFunc(writers, func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Subresource == ""
-	})
+	wroteObject := writers.Any(fieldmanager.Owner.IsController)
 	return wroteObject && fields.IsBlank(map[string]any{lastName(path): value}, operators.EmptyMapsOf(kind).Switches)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -90,11 +89,7 @@ func isLarger(manifest map[string]any, at fieldpath.Path, live *unstructured.Uns
 func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
 	webhook, _ := fields.At(manifest, at[:len(at)-1])
 	policy, _ := fields.At(live.Object, at)
-	ofIstiod := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Manager != "pilot-discovery"
-	})
-	managed, err := fieldmanager.FieldsOf(ofIstiod...)
-	return webhook != nil && policy == "Fail" && err == nil && managed.Has(at)
+	return webhook != nil && policy == "Fail" && fieldmanager.Read(live).Where(fieldmanager.Named("pilot-discovery")).Has(at)
 }
 
 // FilledByCluster returns the fields of a live object that the cluster has filled in, and pointers to those of

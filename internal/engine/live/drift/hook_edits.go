@@ -2,9 +2,7 @@ package drift
 
 import (
 	"context"
-	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -28,7 +26,7 @@ func (c Comparison) EditOfHook(ctx context.Context, s *session.Access, before *u
 	}
 
 	// Nothing tells a hook's own program from a controller.
-	return c.editSince(ctx, s, before, func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource == "" })
+	return c.editSince(ctx, s, before, func(o fieldmanager.Owner) bool { return o.Subresource == "" })
 }
 
 // UnrecordedHookEdit returns the applied fields that a client such as kubectl has taken from the provider; nil if
@@ -40,10 +38,8 @@ func UnrecordedHookEdit(
 	if live == nil || item.Hook || item.OwnedByOthers || item.Digest == record.CreateOnceDigest {
 		return nil
 	}
-	taken, err := fieldmanager.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		mayBeOfHook := isPerson(s, entry) || hasProgram && s.Managers().IsController(entry)
-		return !mayBeOfHook
-	})...)
+	mayBeOfHook := func(o fieldmanager.Owner) bool { return isPerson(s, o) || hasProgram && o.IsControllerByName() }
+	taken, err := s.Managers().Read(live).Where(mayBeOfHook).Fields()
 	if err != nil || taken.Empty() {
 		return nil
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/managedfields"
@@ -321,7 +320,5 @@ func contentOf(value *typed.TypedValue) (map[string]any, error) {
 
 // OwnFields returns the fields of a live object that this provider manages.
 func OwnFields(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
-	return fieldmanager.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Manager != s.Options.FieldManager || entry.Subresource != ""
-	})...)
+	return s.Managers().Read(live).Where(fieldmanager.Owner.IsOurs).Fields()
 }

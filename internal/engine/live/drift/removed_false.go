@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -160,14 +159,12 @@ func isRewritten(
 		return !cluster.IsMetadataOrStatus(path) && overlap(patternOf(path), within) && !reflect.DeepEqual(was, is)
 	}
 
-	entries := live.GetManagedFields()
-	return slices.ContainsFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
+	return s.Managers().Read(live).Any(func(o fieldmanager.Owner) bool {
 		// Any unknown manager counts as a controller, except for the web page of Argo CD, where people edit.
-		isController := entry.Subresource == "" && s.Managers().Among(entries, entry) == fieldmanager.Other
-		if !isController || fieldmanager.IsArgoCDServer(entry) {
+		if !o.IsController() || o.IsArgoCDServer() {
 			return false
 		}
-		owned, err := fieldmanager.FieldsOf(entry)
+		owned, err := o.Fields()
 		return err == nil && !fields.Filter(owned.Leaves(), isChangedWithin).Empty()
 	})
 }

@@ -1,9 +1,6 @@
 package observe
 
 import (
-	"slices"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
@@ -16,11 +13,7 @@ import (
 // IsScaledByController reports whether a controller has set the replicas of a workload through the subresource scale,
 // as autoscalers do. That an unknown field manager is a controller is a guess.
 func IsScaledByController(s *session.Access, live *unstructured.Unstructured) bool {
-	scalers := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Subresource != "scale" || s.Managers().Of(entry) != fieldmanager.Other
-	})
-	managed, err := fieldmanager.FieldsOf(scalers...)
-	return err == nil && managed.Has(fields.PathOf(object.Replicas))
+	return s.Managers().Read(live).Where(fieldmanager.Owner.IsAutoscaler).Has(fields.PathOf(object.Replicas))
 }
 
 // IsScaledUp reports whether a controller has raised the replicas of a workload, and the manifest still has those that

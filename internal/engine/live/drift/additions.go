@@ -22,7 +22,7 @@ import (
 // MayHaveAdditions reports whether [Projection.Additions] can find anything in a live object.
 func MayHaveAdditions(s *session.Access, live *unstructured.Unstructured) bool {
 	return toleratesAdditions(live.GroupVersionKind().GroupKind()) &&
-		s.Managers().Read(live).Any(fieldmanager.Owner.IsControllerByName)
+		s.Managers().Read(live).Any(fieldmanager.Owner.IsController)
 }
 
 // Additions returns what controllers have added to the values of an object since it was applied. A value from
@@ -145,8 +145,8 @@ func (p *Projection) IgnoredAdditions(live *unstructured.Unstructured, patterns 
 // fieldsOfControllers returns the values that controllers manage. It leaves out those that they share with anybody but
 // the provider, such as kubectl or Helm, because such a value may be an edit.
 func fieldsOfControllers(owners fieldmanager.Owners) (*fieldpath.Set, error) {
-	managed, errManaged := owners.Where(fieldmanager.Owner.IsControllerByName).Fields()
-	edited, errEdited := owners.Without(fieldmanager.Owner.IsControllerByName).Without(fieldmanager.Owner.HasOurName).Fields()
+	managed, errManaged := owners.Where(fieldmanager.Owner.IsController).Fields()
+	edited, errEdited := owners.Without(fieldmanager.Owner.IsController).Without(fieldmanager.Owner.HasOurName).Fields()
 	if err := errors.Join(errManaged, errEdited); err != nil {
 		return nil, err
 	}

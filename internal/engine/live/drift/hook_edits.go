@@ -38,7 +38,7 @@ func UnrecordedHookEdit(
 	if live == nil || item.Hook || item.OwnedByOthers || item.Digest == record.CreateOnceDigest {
 		return nil
 	}
-	mayBeOfHook := func(o fieldmanager.Owner) bool { return isPerson(s, o) || hasProgram && o.IsControllerByName() }
+	mayBeOfHook := func(o fieldmanager.Owner) bool { return isPerson(s, o) || hasProgram && o.IsController() }
 	taken, err := s.Managers().Read(live).Where(mayBeOfHook).Fields()
 	if err != nil || taken.Empty() {
 		return nil

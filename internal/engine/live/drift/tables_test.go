@@ -110,6 +110,10 @@ func withManagers(live *unstructured.Unstructured, entries ...string) *unstructu
 		}
 
 		name, subresource, _ := strings.Cut(words[0], ":")
+		operation := metav1.ManagedFieldsOperationApply
+		if strings.HasSuffix(name, "-operator") {
+			operation = metav1.ManagedFieldsOperationUpdate
+		}
 		if name == "provider" {
 			name = session.DefaultFieldManager
 		}
@@ -119,7 +123,7 @@ func withManagers(live *unstructured.Unstructured, entries ...string) *unstructu
 		}
 		managed = append(managed, fieldmanager.WithFields(metav1.ManagedFieldsEntry{
 			Manager:     name,
-			Operation:   metav1.ManagedFieldsOperationApply,
+			Operation:   operation,
 			Subresource: subresource,
 		}, set))
 	}

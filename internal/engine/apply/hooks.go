@@ -105,7 +105,7 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 	// The record must say first that they are due again. Otherwise, the next run could repeat the failed Job without
 	// its ServiceAccount.
 	r.ledger.RepeatHooks(step.Earlier)
-	if saveErr := r.ledger.SaveWithRetries(ctx, r.budget); saveErr != nil {
+	if saveErr := r.ledger.Save(ctx); saveErr != nil {
 		return errors.Join(err, saveErr)
 	}
 	return errors.Join(err, r.deleteHooks(ctx, step.Earlier))
@@ -126,7 +126,7 @@ func (r *rollout) endEvent(ctx context.Context, step schedule.Step) error {
 		return err
 	}
 	r.ledger.EndEvent(step.Event)
-	return r.ledger.SaveWithRetries(ctx, r.budget)
+	return r.ledger.Save(ctx)
 }
 
 // deleteHooks deletes the objects of hooks one at a time, and records them as completed.

@@ -36,6 +36,6 @@ func (l *Ledger) BeginRemoval(
 				item.Phase = record.ItemDeleting
 			}
 		}
-		return l.access.ConnectionError(l.Save(ctx))
+		return l.Save(ctx)
 	}
 }

@@ -78,14 +78,9 @@ var waitingForServer = progress.Waiting("until the API server answers again")
 // RetryOutage retries a write during an outage of the API server, which includes transient errors. Reads need no such
 // call; see [Budget.OutlastOutages].
 func (b *Budget) RetryOutage(ctx context.Context, request func() error) error {
-	return b.access.ConnectionError(b.RepeatInOutage(ctx, request))
-}
-
-// RepeatInOutage is [Budget.RetryOutage] for a caller that words the error itself.
-func (b *Budget) RepeatInOutage(ctx context.Context, request func() error) error {
 	retries := cluster.RetryPolicy{cluster.Unreachable: b.access.Outage}
 	_, err := b.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) { return nil, request() })
-	return err
+	return b.access.ConnectionError(err)
 }
 
 // AfterConflict reports whether a request has ended in a conflict, and gets another attempt with the current version

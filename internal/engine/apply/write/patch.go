@@ -6,7 +6,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -20,7 +19,7 @@ type PatchLog interface {
 	// UndoOf returns nil for an object that is not patched.
 	UndoOf(object.ID) *patch.Undo
 	SetUndo(object.ID, *patch.Undo)
-	SaveWithRetries(context.Context, *retry.Budget) error
+	Save(context.Context) error
 }
 
 // Patch waits until an object of somebody else exists, and sets its fields. It stores their former values
@@ -51,7 +50,7 @@ func (w *Writer) Patch(
 		// Pending takes back both the previous patch and this one, so the record is right whether or not the write
 		// arrives.
 		log.SetUndo(change.ID, prepared.Pending)
-		if err := log.SaveWithRetries(ctx, w.Budget); err != nil {
+		if err := log.Save(ctx); err != nil {
 			// Only the text of the error is kept. Otherwise, a conflict of the record would be retried like one of
 			// the object.
 			return nil, &fault.ObjectError{

@@ -130,7 +130,8 @@ func TestWhichHooksRunWhen(t *testing.T) {
 func TestWhichDeleteHooksAreRefused(t *testing.T) {
 	for name, c := range map[string]struct{ second, want string }{
 		"one for another event":  {"helm.sh/hook: post-delete", ""},
-		"one for the same event": {"helm.sh/hook: pre-delete", "also defined in"},
+		"one for the same event": {"helm.sh/hook: pre-delete, note: other", "also defined in"},
+		"an equal copy":          {"helm.sh/hook: pre-delete", ""},
 		"an invalid policy":      {"helm.sh/hook: post-delete, terraform-provider-component/update-policy: no-such", "no-such"},
 	} {
 		hook := func(annotations string) string {

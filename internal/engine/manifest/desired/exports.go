@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -24,19 +25,23 @@ func fillExports(c component.Component, obj *unstructured.Unstructured) (reads [
 		return nil
 	}
 
+	// As for any variable, a value loses the line breaks at its end, and is not searched for further names.
+	var pairs []string
+	for name := range c.Export {
+		if value, known := c.Exported[name]; known {
+			pairs = append(pairs, "${"+name+"}", postbuild.TrimValue(value))
+		}
+	}
+	replacer := strings.NewReplacer(pairs...)
+
 	found := map[string]bool{}
 	fill := func(text string) string {
 		for name := range c.Export {
-			variable := "${" + name + "}"
-			if !strings.Contains(text, variable) {
-				continue
-			}
-			found[name] = true
-			if value, known := c.Exported[name]; known {
-				text = strings.ReplaceAll(text, variable, value)
+			if strings.Contains(text, "${"+name+"}") {
+				found[name] = true
 			}
 		}
-		return text
+		return replacer.Replace(text)
 	}
 
 	// The data of a Secret is in base64, which hides the names. It is filled in a copy, and put back at the end.

@@ -16,14 +16,18 @@ import (
 func TestWhichTextsAnExportFills(t *testing.T) {
 	encoded := func(text string) string { return "data: {a: " + base64.StdEncoding.EncodeToString([]byte(text)) + "}" }
 	for name, c := range map[string]struct{ id, manifest, want, reads string }{
-		"a known value":             {aConfigMap, "data: {a: 'at ${IP}', b: 1}", "data: {a: 'at 10.0.0.1', b: 1}", "IP"},
-		"one that is not known yet": {aConfigMap, "data: {a: '${PORT}'}", "data: {a: '${PORT}'}", "PORT"},
-		"a similar variable":        {aConfigMap, "data: {a: '${IP6} $IP'}", "data: {a: '${IP6} $IP'}", ""},
-		"the data of a Secret":      {aSecret, encoded("${IP}"), encoded("10.0.0.1"), "IP"},
-		"base64 in a ConfigMap":     {aConfigMap, encoded("${IP}"), encoded("${IP}"), ""},
-		"a Secret with broken data": {aSecret, "data: {a: '%'}", "data: {a: '%'}", ""},
+		"a known value":                 {aConfigMap, "data: {a: 'at ${IP}', b: 1}", "data: {a: 'at 10.0.0.1', b: 1}", "IP"},
+		"one that is not known yet":     {aConfigMap, "data: {a: '${PORT}'}", "data: {a: '${PORT}'}", "PORT"},
+		"a value is not searched again": {aConfigMap, "data: {a: '${URL}'}", "data: {a: '//${IP}'}", "URL"},
+		"a similar variable":            {aConfigMap, "data: {a: '${IP6} $IP'}", "data: {a: '${IP6} $IP'}", ""},
+		"the data of a Secret":          {aSecret, encoded("${IP}"), encoded("10.0.0.1"), "IP"},
+		"base64 in a ConfigMap":         {aConfigMap, encoded("${IP}"), encoded("${IP}"), ""},
+		"a Secret with broken data":     {aSecret, "data: {a: '%'}", "data: {a: '%'}", ""},
 	} {
-		content := component.Content{Export: map[string]component.Export{"IP": {}, "PORT": {}}, Exported: map[string]string{"IP": "10.0.0.1"}}
+		content := component.Content{
+			Export:   map[string]component.Export{"IP": {}, "PORT": {}, "URL": {}},
+			Exported: map[string]string{"IP": "10.0.0.1", "URL": "//${IP}"},
+		}
 		obj := testinput.Object(c.id, c.manifest)
 		reads := fillExports(component.Component{Content: content}, obj)
 		if diff := cmp.Diff(testinput.Object(c.id, c.want), obj); diff != "" || strings.Join(reads, " ") != c.reads {

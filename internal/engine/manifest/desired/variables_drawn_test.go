@@ -63,16 +63,17 @@ func checkDrawnExpression(t *testing.T, random *rand.Rand) {
 	expression := variableExpressions[random.IntN(len(variableExpressions))]
 	value := oneOf("host.example", "Shop #2", "pa$$word", "-----BEGIN-----\nYWJj\n-----END-----", "host\nport: 80", "first\n    second")
 	before, after := oneOf("", "https://app:", "a\nb="), oneOf("", "@db/shop", "\nend")
+	ending := oneOf("", "\n", "\r\n")
 	origin := oneOf("a variable", "a variable", "an export", "nowhere")
 
 	text := before + expression.text + after
 	c := field.componentWith(text)
 	switch origin {
 	case "a variable":
-		c.PostBuild.Substitute["V"] = value + oneOf("", "\n", "\r\n")
+		c.PostBuild.Substitute["V"] = value + ending
 	case "an export":
 		c.Export = map[string]component.Export{"V": {Object: "ConfigMap/app/origin", Field: "/data/a"}}
-		c.Exported = map[string]string{"V": value}
+		c.Exported = map[string]string{"V": value + ending}
 	}
 	got, err := field.deployed(t, c)
 
@@ -88,7 +89,7 @@ func checkDrawnExpression(t *testing.T, random *rand.Rand) {
 		isRight = isRefused || (hasDefault && got == before+"other"+after) || (expression.text == "$${V}" && isRight)
 	}
 	if !isRight {
-		t.Errorf("%q in %s, with %q from %s: got %q and %v", text, field.content, value, origin, got, err)
+		t.Errorf("%q in %s, with %q from %s: got %q and %v", text, field.content, value+ending, origin, got, err)
 	}
 }
 

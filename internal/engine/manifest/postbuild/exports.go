@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/fluxcd/pkg/envsubst/parse"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // standIn is the value of an export during the post-build. The apply replaces this text once it has read the value.
@@ -25,7 +27,7 @@ type exportMisuse struct {
 }
 
 // refuseMisusedExports returns an error if an operator would work on the [standIn] of an export instead of its value.
-// It also refuses an escaped export, which the apply could not tell from a stand-in.
+// It also refuses an escaped export, which the apply could not tell from a stand-in, and one in a key.
 func refuseMisusedExports(content map[string]any, exports []string) error {
 	if len(exports) == 0 {
 		return nil
@@ -38,7 +40,7 @@ func refuseMisusedExports(content map[string]any, exports []string) error {
 		return found
 	})
 	if len(misuses) == 0 {
-		return nil
+		return refuseExportsInKeys(content, exports)
 	}
 
 	first := misuses[0]
@@ -48,6 +50,23 @@ func refuseMisusedExports(content map[string]any, exports []string) error {
 	}
 	return fmt.Errorf("an operator cannot use the export %[1]s (in %[2]s), because only the apply reads its value. "+
 		"Write ${%[1]s}, or pass the value to a second component with post_build.substitute", first.use.name, first.field)
+}
+
+// refuseExportsInKeys returns an error for an export in the key of a map, because the apply only fills values.
+func refuseExportsInKeys(content map[string]any, exports []string) error {
+	onlyKeys := jsonvalue.Map(content, func(any) any { return nil })
+	for _, name := range exports {
+		field := fieldWith(onlyKeys, func(key string) bool {
+			used, _ := usesOf(key) // A malformed variable has an error of its own.
+			_, isUsed := used[name]
+			return isUsed
+		})
+		if field != "" {
+			return fmt.Errorf("a key cannot use the export %s (in %s), because only the apply reads its value. "+
+				"Pass the value to a second component with post_build.substitute", name, field)
+		}
+	}
+	return nil
 }
 
 // misusesIn returns the misuses in a parsed text. isOperand says that an operator reads this text, as a pattern or a number.

@@ -1,6 +1,9 @@
 package postbuild
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+)
 
 func TestWhichUsesOfAnExportAreRefused(t *testing.T) {
 	const operator, escape = "an operator cannot use the export addr (in data.key)", "$${addr} (in data.key) cannot stay as text"
@@ -21,6 +24,11 @@ func TestWhichUsesOfAnExportAreRefused(t *testing.T) {
 	} {
 		t.Run(text, outcome{objects: inFields(text), spec: spec, errs: []string{want, want}}.check)
 	}
+
+	const keyed = "{apiVersion: example.com/v1, kind: Proxy, metadata: {name: a}, spec: {hosts: {'%s': {}}}}"
+	inKey := []string{"a key cannot use the export addr (in spec.hosts.${addr})"}
+	t.Run("in a key", outcome{objects: fmt.Sprintf(keyed, "${addr}"), spec: spec, errs: inKey}.check)
+	t.Run("a variable in a key", outcome{objects: fmt.Sprintf(keyed, "${HOST}"), spec: spec, want: fmt.Sprintf(keyed, "a.b")}.check)
 
 	misused := inFields("${addr^^} $${addr}")
 	t.Run("without variables", outcome{objects: misused, spec: Spec{Exports: spec.Exports}, want: misused}.check)

@@ -29,7 +29,7 @@ func TestEachArgumentOfTheSchemaIsClassifiedOnce(t *testing.T) {
 }
 
 func TestTheGuideNamesTheCountedArguments(t *testing.T) {
-	guide, err := os.ReadFile("../../templates/guides/reading-a-plan.md.tmpl")
+	guide, err := os.ReadFile("../../templates/guides/helm-charts.md.tmpl")
 	if err != nil {
 		t.Fatal(err)
 	}

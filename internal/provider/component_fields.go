@@ -18,7 +18,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-const fieldPathsText = " The keys are [patterns](../guides/reading-a-plan.md#ignore-a-field) such as " +
+const fieldPathsText = " The keys are [patterns](../guides/updates.md#ignore-a-field) such as " +
 	"`Deployment.apps/*/web`, and the values are JSON pointers."
 
 // fieldAttributes returns the attributes that select single fields of objects.

@@ -9,7 +9,7 @@ import (
 )
 
 // WithAutoscalers returns the rendering in which the replicas of a workload are left to the component's own
-// autoscaler (reading-a-plan.md). namespace is that of objects which have none.
+// autoscaler (updates.md). namespace is that of objects which have none.
 func (r Rendered) WithAutoscalers(namespace string) *Rendered {
 	targets := map[object.ID]bool{}
 	for _, want := range r.Wants {

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
@@ -39,4 +40,18 @@ func namesOfData(id ID, object *unstructured.Unstructured) []ID {
 		}
 	}
 	return nil
+}
+
+// listBelowNamespace reports whether the warnings name an object among those that its Namespace takes along.
+func (all warnings) listBelowNamespace(id ID) bool {
+	isBelow := false
+	for _, line := range all.allLines() {
+		if indentOf(line) <= 1 {
+			isBelow = beginsWith(line, ID{Kind: "Namespace", Name: id.Namespace})
+		}
+		if isBelow && strings.HasPrefix(strings.TrimSpace(line), "including "+id.Kind+"/"+id.Name+" ") {
+			return true
+		}
+	}
+	return false
 }

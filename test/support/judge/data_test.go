@@ -39,3 +39,21 @@ func TestWarningsAboutData(t *testing.T) {
 		play(t, key, stories)
 	}
 }
+
+func TestObjectsBelowTheirNamespace(t *testing.T) {
+	const including = "\n   including PersistentVolumeClaim/data   data of a component"
+	claim := ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data"}
+	for name, c := range map[string]struct {
+		lines string
+		want  bool
+	}{
+		"its Namespace names the PVC":       {" Namespace/shop   with all objects in it" + including, true},
+		"another Namespace has that name":   {" Namespace/shop   with all objects in it\n Namespace/other" + including, false},
+		"its Namespace names another PVC":   {" Namespace/shop\n   including PersistentVolumeClaim/data-2   data of a component", false},
+		"its Namespace names no PVC at all": {" Namespace/shop   with all objects in it", false},
+	} {
+		if got := readWarnings(warningPrefix + "Title\n" + c.lines).listBelowNamespace(claim); got != c.want {
+			t.Errorf("%s: got %t, want %t", name, got, c.want)
+		}
+	}
+}

@@ -37,7 +37,7 @@ func (p *plan) namesDeletion(c *component, id ID, object States, recreated bool)
 		return mentions(line, id) && !changedObject.MatchString(line)
 	})
 	switch {
-	case pruned, warned.titled(titleDeletes).list(id):
+	case pruned, warned.titled(titleDeletes).list(id), warned.titled(titleDataGoes).listBelowNamespace(id):
 		return true
 	case p.staying(c, id), slices.ContainsFunc(c.details.gone, id.is):
 		return false

@@ -40,7 +40,7 @@ func TestAccGettingStarted(t *testing.T) {
 	s.removeFile("provider.tf")
 	s.file("main.tf", strings.NewReplacer("~/.kube/config", "KUBECONFIG", `namespace = "shop"`, `namespace = "NAMESPACE"`).
 		Replace(string(configuration)))
-	s.briefly("getting-started-create", s.plan())
+	s.attributeExcerpt("getting-started-create", s.plan(), "what_changes")
 	s.apply()
 
 	s.replace("main.tf", "replicaCount = 2", "replicaCount = 3")

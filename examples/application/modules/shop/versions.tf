@@ -1,0 +1,7 @@
+terraform {
+  required_providers {
+    component = {
+      source = "kubewave/component"
+    }
+  }
+}

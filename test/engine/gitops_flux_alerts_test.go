@@ -12,7 +12,7 @@ import (
 // The CRD of Flux's Alerts lists v1beta3 last, after the versions that Flux has not removed yet.
 func TestTheGuidesPatchLetsAlertsNameComponents(t *testing.T) {
 	t.Parallel()
-	guide, err := os.ReadFile("../../templates/guides/restoring.md.tmpl")
+	guide, err := os.ReadFile("../../examples/monitoring/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -216,8 +216,10 @@ func TestTheTableIsValidAndDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	_, section, _ := strings.Cut(string(manual), "There are [additional rules]")
+	section, _, _ = strings.Cut(section, "\n\n")
 	for _, rule := range operatorRules() {
-		listed := strings.Contains(string(manual), "| "+rule.Operator+" |")
+		listed := strings.Contains(strings.ToLower(section), strings.ToLower(rule.Operator))
 		if len(rule.Kinds) == 0 || len(rule.Ready)+len(rule.Needs)+len(rule.Waits)+len(rule.Expects) == 0 || !listed {
 			t.Errorf("%s: the entry is incomplete, or %s does not list the operator", rule.Operator, page)
 		}

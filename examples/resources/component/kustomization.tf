@@ -1,9 +1,0 @@
-resource "component" "api" {
-  name      = "api"
-  namespace = "shop"
-
-  source = {
-    directory = "${path.module}/app"
-  }
-  path = "overlays/production"
-}

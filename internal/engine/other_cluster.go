@@ -135,7 +135,12 @@ func refreshElsewhere(
 			Artifact:  prior.Artifact,
 			ChartInfo: prior.ChartInfo,
 		},
-		Private:  record.Private{Instance: prior.Private.Instance, ClusterID: clusterID, Install: true},
+		Private: record.Private{
+			Instance:    prior.Private.Instance,
+			ClusterID:   clusterID,
+			Install:     true,
+			HelmVersion: prior.Private.HelmVersion,
+		},
 		Warnings: []fault.Warning{move},
 	}
 }

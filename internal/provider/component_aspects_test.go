@@ -17,7 +17,7 @@ func TestEachArgumentOfTheSchemaIsClassifiedOnce(t *testing.T) {
 	schema := componentSchema()
 	want := slices.Collect(maps.Keys(schema.Blocks))
 	for name, attribute := range schema.Attributes {
-		if !attribute.IsComputed() {
+		if attribute.IsRequired() || attribute.IsOptional() {
 			want = append(want, name)
 		}
 	}

@@ -34,7 +34,8 @@ func isInput(name string, s schema.Schema) bool {
 		// All blocks are stored. A name that is no block either is not in this version of the schema.
 		return s.Blocks[name] != nil
 	}
-	return !attribute.IsComputed() && !attribute.IsSensitive() && !attribute.IsWriteOnly()
+	isArgument := attribute.IsRequired() || attribute.IsOptional()
+	return isArgument && !attribute.IsSensitive() && !attribute.IsWriteOnly()
 }
 
 // inputsOf returns the attributes and blocks that the record stores, so that an import can restore them. It leaves out

@@ -192,7 +192,8 @@ func TestEachArgumentIsRefusedInsideSource(t *testing.T) {
 	arguments := slices.Concat(
 		slices.Collect(maps.Keys(componentSchema().Blocks)),
 		slices.DeleteFunc(slices.Collect(maps.Keys(componentSchema().Attributes)), func(name string) bool {
-			return componentSchema().Attributes[name].IsComputed()
+			attribute := componentSchema().Attributes[name]
+			return attribute.IsComputed() && !attribute.IsOptional()
 		}),
 	)
 	for _, name := range arguments {

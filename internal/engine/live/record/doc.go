@@ -93,7 +93,7 @@
 //
 //   - What does an operation start from? find.go, baseline.go. The methods of [Baseline] say which case a plan
 //     is in.
-//   - What does a record contain? record.go, item.go, borrowed.go, status.go, history.go, hooks.go.
+//   - What does a record contain? record.go, item.go, borrowed.go, status.go, history.go, hooks.go, helm_version.go.
 //   - What does private state contain? private.go, packed.go, fingerprint.go, last_seen.go.
 //   - How are documents stored? store.go, secret_store.go, header.go, list.go, backup.go, blueprint.go.
 //   - Who may write? lease.go, process.go.

@@ -101,8 +101,6 @@ type Record struct {
 	ReleaseSecrets *redact.Redactor `json:"-"`
 	// ReleaseOutdated means that some objects are still those of an earlier revision, which may have had other values.
 	ReleaseOutdated bool `json:"-"`
-	// ReleaseByHelm4 means that Helm 4 has written the release.
-	ReleaseByHelm4 bool `json:"-"`
 	// ReleaseInstalled means that no apply has marked the release as uninstalled yet.
 	ReleaseInstalled bool `json:"-"`
 	// ReleaseCRDs is true for the keys of the objects in the release's folder crds/.

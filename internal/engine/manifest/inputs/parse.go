@@ -31,7 +31,7 @@ func DecodeValues(text []byte, helmVersion int) (map[string]any, error) {
 }
 
 // decodeDocuments returns the documents of a text with values that Helm reads, without the empty ones. Helm 4 reads
-// all of them. Helm 3, which is the default, reads only the first.
+// all of them. Helm 3 reads only the first.
 func decodeDocuments(text []byte, helmVersion int) ([]map[string]any, error) {
 	all := make([]any, 1)
 	var err error

@@ -2,10 +2,10 @@ package preview
 
 import (
 	"reflect"
-	"strconv"
 	"sync"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 )
 
@@ -14,13 +14,13 @@ const valuesInput = "values"
 
 // hasOtherValues reports whether the argument "values" of two sets of inputs gives a chart different values. Inputs
 // have it as it is written, and another form of the same values must run no hook.
-func hasOtherValues(recorded, current map[string]any) bool {
+func hasOtherValues(recorded, current record.Inputs) bool {
 	if isSameJSON(recorded[valuesInput], current[valuesInput]) {
 		return false // Most plans end here, and parse no YAML.
 	}
 
-	before, errBefore := mergedValues(recorded[valuesInput], helmVersionOf(recorded))
-	after, errAfter := mergedValues(current[valuesInput], helmVersionOf(current))
+	before, errBefore := mergedValues(recorded[valuesInput], recorded.HelmVersion())
+	after, errAfter := mergedValues(current[valuesInput], current.HelmVersion())
 	return errBefore != nil || errAfter != nil || !isSameJSON(before, after)
 }
 
@@ -32,14 +32,14 @@ type valuesComparison struct {
 	differs  bool
 }
 
-func (c *valuesComparison) hasOtherValues(recorded, current map[string]any) bool {
+func (c *valuesComparison) hasOtherValues(recorded, current record.Inputs) bool {
 	if c == nil {
 		return hasOtherValues(recorded, current)
 	}
 
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	compared := []any{recorded[valuesInput], helmVersionOf(recorded), current[valuesInput], helmVersionOf(current)}
+	compared := []any{recorded[valuesInput], recorded.HelmVersion(), current[valuesInput], current.HelmVersion()}
 	if !reflect.DeepEqual(compared, c.compared) {
 		c.compared = compared
 		c.differs = hasOtherValues(recorded, current)
@@ -51,12 +51,6 @@ func isSameJSON(a, b any) bool {
 	first, _ := object.EncodeCanonical([]any{a}) // Inputs are plain values.
 	second, _ := object.EncodeCanonical([]any{b})
 	return first == second
-}
-
-// helmVersionOf returns helm_version, or 0 if the inputs do not set it.
-func helmVersionOf(all map[string]any) int {
-	version, _ := strconv.Atoi(object.LeafText(all["helm_version"]))
-	return version
 }
 
 // mergedValues returns the argument "values" as one map. It is a map, a text in YAML, or a list of them.

@@ -63,10 +63,12 @@ func RecordOfRelease(
 		ReleaseDefaults:  found.Defaults,
 		ReleaseInput:     found.Values,
 		ReleaseSecrets:   history.noteSecrets(s),
-		ReleaseByHelm4:   found.ByHelm4,
 		ReleaseInstalled: true,
 		ReleaseCRDs:      history.keysInCRDFolder(),
 		ReleaseManifests: history.deployedManifests(),
+	}
+	if found.ByHelm4 {
+		rec.Inputs[record.HelmVersionInput] = int64(4)
 	}
 	// The objects are in another namespace than the component's record.
 	if found.Namespace != id.Namespace {

@@ -13,7 +13,7 @@ import (
 func TestUpgradesAfterATakeover(t *testing.T) {
 	testneed.Long(t)
 	u := newUpgrade(t)
-	_, earlier := buildCommit(t, lastRelease)
+	_, earlier := buildCommit(t, releaseOfFormat15)
 	installedByHelm := func(t *testing.T) *example {
 		t.Helper()
 		e := newExample(t, "testdata/takeover", u.terraform, earlier, u.kubeconfig)

@@ -22,23 +22,27 @@ import (
 // writers are commits that wrote the formats of the record.
 var writers = map[int]string{
 	1: "a386b27", 2: "6a89630", 3: "b882461", 4: "bec59a2", 5: "1d17278", 6: "cb47281", 7: "afddf91", 8: "892f29e", 9: "f765e279",
-	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "3274ed2", 14: "2f03cbf9", 15: lastRelease,
+	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "3274ed2", 14: "2f03cbf9", 15: releaseOfFormat15,
+	16: lastRelease,
 }
 
-// lastRelease is the commit from which the steps of CHANGELOG.md lead.
-const lastRelease = "f7d03ba6"
+// lastRelease is the commit from which the first steps of CHANGELOG.md lead.
+const lastRelease = "d1e837bc"
 
-// formerGo builds the earlier commits. With Go 1.27, they crash on a chart that generates values.
+// releaseOfFormat15 is the last one whose configurations need edits.
+const releaseOfFormat15 = "f7d03ba6"
+
+// formerGo builds the commits before lastRelease. With Go 1.27, they crash on a chart that generates values.
 const formerGo = "go1.26.12"
 
 // releasedFormats are the formats whose writers count as releases.
-var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, 14, 15}
+var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, 14, 15, 16}
 
 // laterReleases are further commits with format 14.
 var laterReleases = []string{"970db87", recreatingRelease, "bb64767", "17e15aa2", "e0cd691", "9c387351", "dcd45890"}
 
 // conciseReleases have format 15. All their examples set concise_plans, so they also run without it.
-var conciseReleases = []string{releaseWithoutHelmMarks, conciseWriter, lastRelease}
+var conciseReleases = []string{releaseWithoutHelmMarks, conciseWriter, releaseOfFormat15}
 
 // conciseWriter has written the fixture with concise_plans.
 const conciseWriter = "6d7a80b3"
@@ -102,8 +106,10 @@ func (u upgrade) fromExamples(t *testing.T, tree, earlier string, format int) {
 			if format == 1 {
 				e.followUpgradeGuide()
 			}
-			e.followChangelog()
-			if format >= firstSettledFormat && !e.hasFilesInSource() {
+			if format <= 15 {
+				e.followChangelog()
+			}
+			if format > 15 || format >= firstSettledFormat && !e.hasFilesInSource() {
 				e.expectEmptyPlanOf(u.provider)
 			}
 			e.continueWith(u.provider, components)
@@ -163,7 +169,11 @@ func buildCommit(t *testing.T, commit string) (tree, provider string) {
 	must(t, err)
 	const program = "terraform-provider-component"
 	if _, err := os.Stat(filepath.Join(provider, program)); err != nil {
-		must(t, tfcli.Build(t.Context(), tree, provider, program, "GOTOOLCHAIN="+formerGo))
+		var env []string
+		if commit != lastRelease {
+			env = []string{"GOTOOLCHAIN=" + formerGo}
+		}
+		must(t, tfcli.Build(t.Context(), tree, provider, program, env...))
 	}
 	return tree, provider
 }

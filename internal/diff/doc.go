@@ -2,8 +2,8 @@
 // details of a plan, its warnings and the report all use it, and only differ in their layout.
 //
 // Values are what encoding/json decodes. [Privacy.Cover] marks the secret ones. [Compare] hides both
-// sides of a field if one of them is secret. A secret that is only guessed can hide just its line of a text.
+// sides of a field if one of them is secret.
 //
 // compare.go decides which fields differ, and privacy.go which of their values are printed.
-// free_fields.go says which fields are free text, free_text.go covers them, and gaps.go words their lines.
+// free_fields.go says which values follow the rule for words, free_text.go covers them, and gaps.go words their lines.
 package diff

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // openFields are the fields of the built-in kinds that take any text. Their other fields are names, images, hosts,
@@ -67,6 +68,24 @@ func (f freeFields) has(at jsonvalue.Path) bool {
 	return !plainField.MatchString(strings.Join(fields, "/"))
 }
 
+// objectName matches the names of objects, including those of roles such as system:auth-delegator.
+var objectName = regexp.MustCompile(`^[a-z0-9][a-z0-9.:-]*$`)
+
+// judges reports whether a value is printed only if its words are public. That holds for all free text. In other fields,
+// it holds for all but images, the names of objects and list items, and values of an ordinary form.
+func (f freeFields) judges(at jsonvalue.Path, leaf any) bool {
+	if len(at) == 0 || f.has(at) {
+		return len(at) > 0
+	}
+
+	text := fmt.Sprint(leaf)
+	field := at[len(at)-1]
+	isIdentity := field == "apiVersion" || field == "kind" ||
+		(field == "name" && len(at) > 1 && (at[len(at)-2] == "metadata" || isIndex(at[len(at)-2])))
+	namesObject := (field == "name" || field == "namespace" || strings.HasSuffix(field, "Name")) && objectName.MatchString(text)
+	return !isIdentity && !namesObject && field != "image" && field != "imageName" && !redact.IsOrdinary(text)
+}
+
 func isIndex(token string) bool { return token != "" && strings.Trim(token, "0123456789") == "" }
 
 // isText reports whether a value is a string or a number.
@@ -78,7 +97,8 @@ func isText(leaf any) bool {
 	return true
 }
 
-// Texts returns the strings and numbers of an object that are free text, and the others.
+// Texts returns the strings and numbers of an object that are free text, and those that are printed whatever
+// their words are.
 func Texts(object any) (free, plain []string) {
 	fields := freeFieldsOf(object)
 	for at, leaf := range jsonvalue.Leaves(object) {
@@ -86,19 +106,18 @@ func Texts(object any) (free, plain []string) {
 		case !isText(leaf):
 		case fields.has(at):
 			free = append(free, fmt.Sprint(leaf))
-		default:
+		case !fields.judges(at, leaf):
 			plain = append(plain, fmt.Sprint(leaf))
 		}
 	}
 	return free, plain
 }
 
-// CensoredTexts returns all that the rule for free text judges in an object: the free texts, and the keys that lead
-// to them.
+// CensoredTexts returns all that the rule for words judges in an object: the values, and the keys that lead to them.
 func CensoredTexts(object any) (texts []string) {
 	fields := freeFieldsOf(object)
 	for at, leaf := range jsonvalue.Leaves(object) {
-		if fields.has(at) {
+		if fields.judges(at, leaf) {
 			texts = append(append(texts, at...), fmt.Sprint(leaf))
 		}
 	}

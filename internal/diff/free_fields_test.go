@@ -38,3 +38,30 @@ func TestWhichFieldsAreFreeText(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichValuesFollowTheRuleForWords(t *testing.T) {
+	t.Parallel()
+	for field, values := range map[string]map[string]bool{
+		"spec/type": {
+			"LoadBalancer": false, "get": false, "18080": false, "1.5Gi": false, "1h30m": false, "25%": false, "v1.31.2-rc.1": false,
+			"cert-manager-v1.16.2": false, "*.shop.example.com": false, "10.0.0.0/8": false, "::/0": false, "*/5 0 * * MON": false,
+
+			"90417263": true, "bgjkqv": true, "amber-Heron-31": true, "/services/T01/xK9b": true, "two words": true, "changeme": true,
+		},
+		"spec/assumeRolePolicy":         {`{"ExternalId": "x"}`: true},
+		"spec/hosts/0":                  {"shop.example.com": false, "https://shop.example.com/xK9b": true},
+		"spec/image":                    {"example.com/app:9f2c1ab7": false},
+		"spec/secretName":               {"db-login-2": false, "xK9bQz47": true},
+		"metadata/name":                 {"Odd_Name-1": false},
+		"spec/containers/0/env/0/name":  {"DB_URL_2": false},
+		"spec/containers/0/env/0/value": {"info": true, "1.2.3": true},
+	} {
+		for value, want := range values {
+			for _, apiVersion := range []string{"gateway.networking.k8s.io/v1", "db.example.com/v1"} {
+				if got := freeFieldsOf(map[string]any{"apiVersion": apiVersion}).judges(strings.Split(field, "/"), value); got != want {
+					t.Errorf("%s %s: %q: got %v", apiVersion, field, value, got)
+				}
+			}
+		}
+	}
+}

@@ -2,14 +2,13 @@
 //
 // # Ordinary inputs
 //
-// Terraform does not tell a provider which inputs are sensitive. So free text prints a word only if the source has it;
+// Terraform does not tell a provider which inputs are sensitive. So a plan prints a word only if the source has it;
 // see [Censor]. Messages have other words, so [Quotes] searches them for the inputs.
 //
 // # Guessed secrets
 //
-// A guess never changes "objects". What looks like a secret in a component's Secrets is only hidden when it is
-// printed, so a better guess causes no diff. The old Secrets are live values. So the refresh stores which
-// fields repeat them, and the plan hides the texts of these fields.
+// A guess never changes "objects". It only takes words from those that a plan prints, so a better guess causes no
+// diff. The words of a password are not stored as public ones, so the next plan hides its former value, too.
 //
 // # Secret inputs
 //
@@ -18,7 +17,8 @@
 //
 // # Where to look
 //
-//   - What is printed of free text? free_text.go, inputs.go, vocabulary.go, diff/free_fields.go.
+//   - What is printed of a field? free_text.go, inputs.go, origin.go, vocabulary.go, diff/free_fields.go.
+//   - What is stored of a long text? stand_ins.go.
 //   - What differs in the report? without_source.go, report/free_text.go.
 //   - Which inputs and hashes does a message hide? quotes.go, hashed_names.go.
 //   - What looks like a secret in a Secret? secret_data.go, words.go.

@@ -8,22 +8,27 @@ import (
 	"sync"
 )
 
-// Censor decides what a plan prints of free text, such as the value of an environment variable.
+// Censor decides what a plan prints of a text, such as the value of an environment variable.
 //
 // It has one rule: a word is printed only if it is public, which means that the files of the source have it. So it does
 // not matter what a template has made of an input. It also looks for the inputs themselves, to say where hidden text
-// comes from, and to hide an input that happens to consist of public words.
+// comes from, and to hide an input that happens to consist of public words. A guess can only take words away: those
+// of a password are not public where it stands.
 //
 // A Censor is safe for concurrent use. It loads its words when it first needs them, so an empty plan pays nothing.
 type Censor struct {
 	load func() (public Vocabulary, inputs []Input)
 	once sync.Once
+	// passwords finds what is guessed or declared to be a secret.
+	passwords []*Redactor
 
 	public Vocabulary
 	// written has the words of the inputs. They are not public, but tell which keys and variables manifests have.
 	written Vocabulary
 	values  finder
-	owners  map[string]owner
+	inputs  []Input
+	// owners has the indexes of the inputs with each word, in ascending order.
+	owners map[string][]int
 	// unmarked is nil unless the Censor is from [NewCensorWithoutSource].
 	unmarked map[string]bool
 
@@ -31,21 +36,17 @@ type Censor struct {
 	lines map[string][]Line
 }
 
-// owner is the first input with some word, and the number of times that inputs have the word.
-type owner struct {
-	input *Input
-	count int
-}
-
 // NewCensor returns a Censor for the public words and the inputs that a function loads. It may add to the words.
-func NewCensor(load func() (public Vocabulary, inputs []Input)) *Censor { return &Censor{load: load} }
+// It prints nothing that one of the redactors finds.
+func NewCensor(load func() (public Vocabulary, inputs []Input), passwords ...*Redactor) *Censor {
+	return &Censor{load: load, passwords: passwords}
+}
 
 func (c *Censor) prepare() {
 	c.once.Do(func() {
-		var inputs []Input
-		c.public, inputs = c.load()
+		c.public, c.inputs = c.load()
 		c.written = Vocabulary{}
-		for _, input := range inputs {
+		for _, input := range c.inputs {
 			switch {
 			case input.Kind == Key:
 				c.public.Add(input.Text)
@@ -55,27 +56,26 @@ func (c *Censor) prepare() {
 		}
 
 		c.values = newFinder()
-		c.owners = map[string]owner{}
+		c.owners = map[string][]int{}
 		c.lines = map[string][]Line{}
-		for i, input := range inputs {
+		for i, input := range c.inputs {
 			if input.Kind != Key && (input.Variable == "" || c.mentions(input.Variable)) {
-				c.index(&inputs[i])
+				c.index(i)
 			}
 		}
 	})
 }
 
-func (c *Censor) index(input *Input) {
+func (c *Censor) index(i int) {
+	input := &c.inputs[i]
 	if input.Kind == Value {
 		c.values.add(input, input.Text)
 	}
 	for at := range wordsIn(input.Text) {
 		word := strings.ToLower(input.Text[at.start:at.end])
-		first, isKnown := c.owners[word]
-		if !isKnown {
-			first.input = input
+		if owners := c.owners[word]; len(owners) == 0 || owners[len(owners)-1] != i {
+			c.owners[word] = append(owners, i)
 		}
-		c.owners[word] = owner{first.input, first.count + 1}
 	}
 }
 
@@ -99,16 +99,14 @@ func (c *Censor) ShowsKey(key string) bool {
 // longestStoredWord keeps certificates and the like out of [Censor.PublicWords].
 const longestStoredWord = 64
 
-// PublicWords returns the public words among some texts, sorted and separated by spaces. A later plan needs them for
-// its old side, because it has only the new files of the source.
-func (c *Censor) PublicWords(texts []string) string {
+// PublicWords returns the public words among some texts. A later plan needs them for its old side, because it has only
+// the new files of the source.
+func (c *Censor) PublicWords(texts []string) Vocabulary {
 	c.prepare()
 	words := Vocabulary{}
 	words.Add(texts...)
-	maps.DeleteFunc(words, func(word string, _ bool) bool {
-		return !c.public[word] || len(word) > longestStoredWord || strings.HasPrefix(word, variableStart)
-	})
-	return strings.Join(slices.Sorted(maps.Keys(words)), " ")
+	maps.DeleteFunc(words, func(word string, _ bool) bool { return !c.public[word] || len(word) > longestStoredWord })
+	return words
 }
 
 // Line is one line of free text.
@@ -122,8 +120,8 @@ type Line struct {
 
 // Gap is a part of a line that is not printed.
 type Gap struct {
-	// Inputs are those that the part comes from. There are none if that is not known.
-	Inputs []*Input
+	// Origins say where the pieces of the part come from. There are none if that is not known.
+	Origins []Origin
 	// IsRest means that the part has a word that is not public. It reaches to the end of its line.
 	IsRest bool
 	// IsChecksum means that the part looks like a digest.
@@ -136,32 +134,12 @@ const HiddenText = "(hidden text)"
 // String returns what stands in the place of the gap, such as "(from values.db.key)".
 func (g Gap) String() string {
 	switch {
-	case len(g.Inputs) > 0:
-		return "(from " + NamesOf(g.Inputs) + ")"
+	case len(g.Origins) > 0:
+		return "(from " + NamesOf(g.Origins) + ")"
 	case g.IsChecksum:
 		return "(checksum)"
 	}
 	return HiddenText
-}
-
-// NamesOf names some inputs, each once. It counts them from the fourth on.
-func NamesOf(inputs []*Input) string {
-	const most = 3
-	var names []string
-	for _, input := range inputs {
-		if len(names) <= most && !slices.Contains(names, input.Name) {
-			names = append(names, input.Name)
-		}
-	}
-	if len(names) > most {
-		names[most] = "others"
-	}
-
-	last := len(names) - 1
-	if last < 1 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
 // noSecret matches the texts that have too few possible values to be a secret.
@@ -210,7 +188,7 @@ func withGaps(text string, inputs []occurrence) Line {
 	from := 0
 	for _, found := range inputs {
 		line.Shown = append(line.Shown, text[from:found.start])
-		line.Gaps = append(line.Gaps, Gap{Inputs: []*Input{found.input}})
+		line.Gaps = append(line.Gaps, Gap{Origins: []Origin{found.origin}})
 		from = found.end
 	}
 	line.Shown = append(line.Shown, text[from:])
@@ -234,48 +212,69 @@ func (c *Censor) censored(text string) Line {
 	}
 
 	cut := len(beforeValue.FindString(text[:private[0].start]))
-	var hidden []*Input
+	var hidden []Origin
 	for len(inputs) > 0 && inputs[len(inputs)-1].end > cut {
 		last := inputs[len(inputs)-1]
-		hidden = append(hidden, last.input)
+		hidden = append(hidden, last.origin)
 		cut = min(cut, last.start)
 		inputs = inputs[:len(inputs)-1]
 	}
 	slices.Reverse(hidden)
 
 	rest := Gap{IsRest: true, IsChecksum: checksum.MatchString(text[cut:])}
-	if input := c.ownerOf(text, private); input != nil {
-		rest.Inputs = append(hidden, input)
+	if origin := c.originOf(text, private); origin != nil {
+		rest.Origins = append(hidden, origin)
 	}
 	line := withGaps(text[:cut], inputs)
 	return Line{Text: text, Shown: append(line.Shown, ""), Gaps: append(line.Gaps, rest)}
 }
 
-// privateWords returns the words of a line that are neither public nor inside one of its inputs.
+// privateWords returns the parts of a line that are neither public nor inside one of its inputs, from left to right.
 func (c *Censor) privateWords(line string, inputs []occurrence) (words []span) {
 	for at := range wordsIn(line) {
-		for len(inputs) > 0 && inputs[0].end <= at.start {
-			inputs = inputs[1:]
-		}
-		isInInput := len(inputs) > 0 && inputs[0].start <= at.start
-		if !isInInput && !c.public[strings.ToLower(line[at.start:at.end])] {
+		if !c.public[strings.ToLower(line[at.start:at.end])] {
 			words = append(words, at)
 		}
 	}
-	return words
+	for _, passwords := range c.passwords {
+		words = append(words, passwords.spansIn(line)...)
+	}
+
+	slices.SortStableFunc(words, func(a, b span) int { return a.start - b.start })
+	return slices.DeleteFunc(words, func(at span) bool {
+		for len(inputs) > 0 && inputs[0].end <= at.start {
+			inputs = inputs[1:]
+		}
+		return len(inputs) > 0 && inputs[0].start <= at.start && at.end <= inputs[0].end
+	})
 }
 
-// ownerOf returns the input that has the rarest of some words, or nil if one of them is in no input.
-func (c *Censor) ownerOf(line string, words []span) *Input {
-	var rarest owner
-	for _, at := range words {
-		found := c.owners[strings.ToLower(line[at.start:at.end])]
-		if found.input == nil {
-			return nil
-		}
-		if rarest.input == nil || found.count < rarest.count {
-			rarest = found
+// originOf returns the inputs that have all words in some parts of a line, or else the rarest word. It is nil if one of
+// the words is in no input.
+func (c *Censor) originOf(line string, parts []span) (origin Origin) {
+	var owners [][]int
+	for _, part := range parts {
+		text := strings.ToLower(line[part.start:part.end])
+		for at := range wordsIn(text) {
+			owners = append(owners, c.owners[text[at.start:at.end]])
 		}
 	}
-	return rarest.input
+	if len(owners) == 0 {
+		return nil
+	}
+
+	rarest := slices.MinFunc(owners, func(a, b []int) int { return len(a) - len(b) })
+	withAll := slices.DeleteFunc(slices.Clone(rarest), func(i int) bool {
+		return slices.ContainsFunc(owners, func(ofWord []int) bool {
+			_, has := slices.BinarySearch(ofWord, i)
+			return !has
+		})
+	})
+	if len(withAll) == 0 {
+		withAll = rarest
+	}
+	for _, i := range withAll {
+		origin = append(origin, &c.inputs[i])
+	}
+	return origin
 }

@@ -81,8 +81,46 @@ func TestFreeTextShowsOnlyPublicWords(t *testing.T) {
 	if !censor.DependsOn("hook") || censor.DependsOn("unused") || censor.DependsOn("hoo") {
 		t.Error("only a variable that a file mentions is an input")
 	}
-	if got := censor.PublicWords([]string{"--port=8080 amber zzz", "--LEVEL=${hook}"}); got != "8080 hook level port" {
+	if got := censor.PublicWords([]string{"--port=8080 amber zzz", "--LEVEL=${hook}"}).String(); got != "8080 hook level port" {
 		t.Errorf("the public words are %q", got)
+	}
+}
+
+func TestAGuessTakesWordsAway(t *testing.T) {
+	t.Parallel()
+	censor := NewCensor(func() (Vocabulary, []Input) {
+		public := Vocabulary{}
+		public.Add("login as open-sesame YWRtaW46b3Blbi1zZXNhbWU= door level info")
+		return public, []Input{{Name: "values.password", Text: "info-door"}}
+	}, New("open-sesame", "info-door"), nil)
+
+	for text, want := range map[string]string{
+		"level: info\nlogin: as open-sesame": "level: info\nlogin: (hidden text)",
+		"login=YWRtaW46b3Blbi1zZXNhbWU=":     "login=(hidden text)",
+		"login as info-door":                 "login as (from values.password)",
+		"login as INFO-DOOR":                 "(from values.password)",
+		"open door":                          "open door",
+	} {
+		if got := printed(text, censor.Lines(text)); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAllInputsWithATextAreNamed(t *testing.T) {
+	t.Parallel()
+	censor := censorOf("", JoinInputs(InputsIn("values", map[string]any{
+		"a": "internal", "b": "internal", "c": "x7-q", "d": "x7-q", "e": "x7-z", "f": []any{"many", "many", "many", "many"},
+	}))...)
+
+	for text, want := range map[string]string{
+		"internal": "(from values.a or values.b)",
+		"Q X7":     "(from values.c or values.d)",
+		"many":     "(from values.f[0], values.f[1], values.f[2] or others)",
+	} {
+		if got := printed(text, censor.Lines(text)); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }
 

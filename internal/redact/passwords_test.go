@@ -76,7 +76,7 @@ func TestPasswordsInFiles(t *testing.T) {
 		for _, want := range []string{file, strings.ReplaceAll(file, "\n", "\r\n")} {
 			text := strings.NewReplacer("«", "", "»", "").Replace(want)
 			got := ReplacePasswords(text, Passwords(text), func(password string) string { return "«" + password + "»" })
-			if got != want || HasPassword(text) != (text != want) {
+			if got != want || (len(Passwords(text)) > 0) != (text != want) {
 				t.Errorf("got %q, want %q", got, want)
 			}
 		}
@@ -109,24 +109,6 @@ func TestPublicDashboardsHaveNoPasswords(t *testing.T) {
 	}
 }
 
-func TestFirstPassword(t *testing.T) {
-	for text, want := range map[string]struct {
-		key  string
-		line int
-	}{
-		"replicas: 1\n# adminPassword: sample\ntoken: hunter2": {"adminPassword", 2},
-		"- name: DB_PASSWORD\n  value: hunter2":                {"DB_PASSWORD", 1},
-		"password: ${A}\r\n\r\ntoken: |\r\n  hunter2":          {"token", 3},
-		"a: b\nurl: redis://:hunter2@cache\ntoken: hunter3":    {"", 2},
-		"url: redis://:my-secret=hunter2@cache":                {"", 1},
-		"replicas: 1":                                          {"", 0},
-	} {
-		if key, line := FirstPassword(text); key != want.key || line != want.line {
-			t.Errorf("%q: got %q in line %d, want %v", text, key, line, want)
-		}
-	}
-}
-
 // A search that reads on from each key takes many minutes for these texts, and a linear one under a second.
 func TestTheSearchForPasswordsIsLinear(t *testing.T) {
 	const size, limit = 512 << 10, 30 * time.Second
@@ -135,7 +117,7 @@ func TestTheSearchForPasswordsIsLinear(t *testing.T) {
 		"name = \"db-secret\"\n", "${TOKEN:-abc ", "TOKEN=$(curl -sf \\\n  a)\n",
 	} {
 		began := time.Now()
-		HasPassword(strings.Repeat(part, size/len(part)))
+		passwordSpans(strings.Repeat(part, size/len(part)))
 		if took := time.Since(began); took > limit {
 			t.Fatalf("the search in repetitions of %q takes %v", part, took)
 		}

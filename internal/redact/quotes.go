@@ -52,21 +52,41 @@ func (q *Quotes) Replace(message string) string {
 	for _, found := range q.inputs.find(message) {
 		overlaps := func(at []int) bool { return at[0] < found.end && found.start < at[1] }
 		if !slices.ContainsFunc(references, overlaps) && !q.mayStay(message[found.start:found.end]) {
-			out.WriteString(message[written:found.start] + Gap{Inputs: []*Input{found.input}}.String())
+			out.WriteString(message[written:found.start] + Gap{Origins: []Origin{found.origin}}.String())
 			written = found.end
 		}
 	}
-	return out.String() + message[written:]
+	return q.withoutRandomRuns(out.String() + message[written:])
+}
+
+// withoutRandomRuns hides what looks like a token, unless plans print it. A template can have made it of any input.
+func (q *Quotes) withoutRandomRuns(message string) string {
+	if len(q.inputs.inputs) == 0 {
+		return message
+	}
+
+	return tokenRun.ReplaceAllStringFunc(message, func(run string) string {
+		isName := readsLikeName(run) && isWords(digitRun.ReplaceAllString(run, "")) // such as s3ForcePathStyle
+		if strings.ContainsAny(run, ":(") || isName || !looksRandom(run) || q.mayStay(run) {
+			return run
+		}
+		return HiddenText
+	})
 }
 
 var (
+	// tokenRun is longer than the hash in a pod's name and the parts of a UID. It includes the escapes of a URL.
+	// The digest of an image and the name of an input match first, so that they stay.
+	tokenRun    = regexp.MustCompile(`@sha256:[0-9a-f]{64}|` + namedGap.String() + `|(?:[A-Za-z0-9]|%[0-9A-F]{2}){13,}`)
+	digitRun    = regexp.MustCompile(`\d+`)
 	namedGap    = regexp.MustCompile(`\(from (values|set|post_build|source)[^()]*\)`)
 	shortNumber = regexp.MustCompile(`^\d{1,5}$`)
 )
 
 // mayStay reports whether a message shows an input. Any sentence can have a single word, a version or a short number.
 func (q *Quotes) mayStay(text string) bool {
-	if isLoneWord(text) || versionOrQuantity.MatchString(text) || shortNumber.MatchString(text) {
+	// A line of an inline template can be a mere key, such as "template:".
+	if isLoneWord(strings.TrimSuffix(strings.TrimPrefix(text, "- "), ":")) || versionOrQuantity.MatchString(text) || shortNumber.MatchString(text) {
 		return true
 	}
 

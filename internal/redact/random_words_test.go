@@ -23,7 +23,7 @@ func TestRandomWordsOfAFileAreHidden(t *testing.T) {
 		if diff := cmp.Diff(test.want, HiddenParts(test.text)); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
-		if HasPassword(test.text) {
+		if len(Passwords(test.text)) > 0 {
 			t.Errorf("%s: a long text with it would be withheld as a whole", name)
 		}
 	}

@@ -26,22 +26,6 @@ func GuessInSecretData(data map[string][]byte, names []string) []string {
 	return slices.Compact(g.found)
 }
 
-// PossibleSecretValues returns a text, and the parts of it that can be the value of a Secret: its words, the passwords of its
-// URLs, and what follows a key. A plan that only has the hashes of former secrets compares them with these.
-func PossibleSecretValues(text string) []string {
-	all := slices.Concat(
-		[]string{text},
-		unquoted.FindAllString(text, -1),
-		undelimited.FindAllString(text, -1),
-		urlPasswords(text),
-	)
-	for _, match := range assignment.FindAllStringSubmatch(text, -1) {
-		all = append(all, unquote(match[2]))
-	}
-	slices.Sort(all)
-	return slices.DeleteFunc(slices.Compact(all), func(part string) bool { return len(part) < minLength })
-}
-
 // secretFinder collects the secrets in the data of one Secret.
 type secretFinder struct {
 	// objectIDs has the IDs of the objects beside the Secret, one on each line. Plans print them anyway.

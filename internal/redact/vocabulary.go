@@ -2,7 +2,9 @@ package redact
 
 import (
 	"iter"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -22,6 +24,21 @@ func (v Vocabulary) Add(texts ...string) {
 			v.note(variableStart + leadingVariable.FindStringSubmatch(rest)[1])
 		}
 	}
+}
+
+// Remove takes out the words of some texts.
+func (v Vocabulary) Remove(texts ...string) {
+	for _, text := range texts {
+		for at := range wordsIn(text) {
+			delete(v, strings.ToLower(text[at.start:at.end]))
+		}
+	}
+}
+
+// String returns the words, sorted and separated by spaces. It leaves out the variables.
+func (v Vocabulary) String() string {
+	isVariable := func(word string) bool { return strings.HasPrefix(word, variableStart) }
+	return strings.Join(slices.DeleteFunc(slices.Sorted(maps.Keys(v)), isVariable), " ")
 }
 
 // leadingVariable matches the name in ${NAME}, ${NAME:=default} or ${#NAME}, after the brace.

@@ -65,6 +65,15 @@ func isLoneWord(text string) bool {
 	return len(text) <= longestWord && isWords(text) && !callsItselfSecret.MatchString(text)
 }
 
+// ordinaryForm matches a whole value that is a short word, a number, a quantity, a version or a schedule. It also
+// matches a host or a range of addresses.
+var ordinaryForm = regexp.MustCompile(`^([A-Za-z]{1,3}|-?\d{1,5}(\.\d{1,3})?|(\d{1,5}(\.\d{1,3})?([mun]?s|[mhdwy%]|[kKMGTP]i?[Bb]?))+|` +
+	`([a-z]+-)*v?\d{1,4}(\.\d{1,4}){1,3}(-[a-z]+(\.?\d{1,3})?)?|[-*/,\d]+( [-*/,?\dA-Z]{1,20}){4}|` +
+	`(\*\.)?([a-z0-9-]+\.)+[a-z]+|[\d.]{7,15}/\d{1,2}|[\da-f]{0,4}(:[\da-f]{0,4}){2,7}/\d{1,3})$`)
+
+// IsOrdinary reports whether a value has the form of a setting that a review needs, such as a choice, a size or a host.
+func IsOrdinary(value string) bool { return isLoneWord(value) || ordinaryForm.MatchString(value) }
+
 // isWords reports whether a text is a word, or several in camel case.
 func isWords(text string) bool {
 	if !lettersOnly.MatchString(text) {

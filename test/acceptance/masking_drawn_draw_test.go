@@ -81,6 +81,23 @@ var secretFields = []secretField{
 	},
 	{name: "custom field", id: "Feed.GROUP", manifest: fmt.Sprintf(drawnFeed, `"serverRef": {"name": "db", "login": VALUE}`), around: "%s"},
 	{name: "key of an item", id: "Feed.GROUP", manifest: fmt.Sprintf(drawnFeed, `"peers": [{"key": VALUE, "weight": 1}]`), around: "%s"},
+	{name: "annotation of the application", id: "ConfigMap", around: "/hooks/%s",
+		manifest: fmt.Sprintf(drawnConfigMap, `, "annotations": {"app.kubernetes.io/hook": VALUE}`, "")},
+	{name: "working folder", id: "Deployment.apps", manifest: fmt.Sprintf(drawnWorkload, `"workingDir": VALUE`), around: "/hooks/%s"},
+}
+
+// customFields are the fields of a custom resource whose names suggest no free text.
+var customFields = []string{
+	`"assumeRolePolicy": VALUE`, `"hosts": [VALUE]`, `"host": VALUE`, `"dnsNames": [VALUE]`, `"type": VALUE`, `"version": VALUE`,
+	`"schedule": VALUE`, `"port": VALUE`, `"protocol": VALUE`, `"size": VALUE`, `"mountPath": VALUE`, `"secretName": VALUE`,
+	`"server": {"name": VALUE}`, `"tokenRef": {"key": VALUE}`, `"resources": {"limits": {"licence": VALUE}}`,
+	`"selector": {"matchLabels": {"team": VALUE}}`, `"tolerations": [{"effect": VALUE}]`, `"securityContext": {"user": VALUE}`,
+}
+
+// drawCustomField returns one of [customFields]. The value has a path, because a mere word or host may be printed there.
+func drawCustomField(random *rand.Rand) secretField {
+	field := customFields[random.IntN(len(customFields))]
+	return secretField{name: field, id: "Feed.GROUP", manifest: fmt.Sprintf(drawnFeed, field), around: "/hooks/%s"}
 }
 
 // secretArguments pass a secret. SECRET stands for the variable. The first ones pass it to a template.
@@ -100,19 +117,21 @@ const (
 
 // The kinds of plans.
 const (
-	planCreates   = "create"
-	planAdopts    = "adoption"
-	planAdds      = "addition"
-	planRotates   = "rotation"
-	planRemoves   = "removal"
-	planUpgrades  = "source that no longer uses it"
-	planResets    = "drift"
-	planResumes   = "end of a suspension"
-	planSuspended = "suspension"
+	planCreates     = "create"
+	planAdopts      = "adoption"
+	planAdoptsPlain = "adoption without inputs"
+	planAdds        = "addition"
+	planRotates     = "rotation"
+	planRemoves     = "removal"
+	planUpgrades    = "source that no longer uses it"
+	planResets      = "drift"
+	planResumes     = "end of a suspension"
+	planSuspended   = "suspension"
 )
 
 var secretPlans = []string{
 	planCreates, planAdopts, planAdds, planRotates, planRemoves, planUpgrades, planResets, planResumes, planSuspended,
+	planAdoptsPlain,
 }
 
 // secretCase is one component, with all that is drawn for it but the secrets.
@@ -141,6 +160,12 @@ func drawSecretCases(random *rand.Rand, n int) (all []secretCase) {
 			argument: secretArguments[arguments[i]],
 			field:    secretFields[fields[i]],
 			plan:     secretPlans[plans[i]],
+		}
+		if i%4 == 0 {
+			c.field = drawCustomField(random)
+		}
+		if c.plan == planAdoptsPlain {
+			c.argument = secretArguments[0] // It is never set, whereas inline files would be an input.
 		}
 		for range random.IntN(3) {
 			c.chain = append(c.chain, transformations[random.IntN(len(transformations))])

@@ -20,7 +20,7 @@ import (
 //
 // These exceptions are not drawn. They are the limits in "What a plan can still print" of the manual:
 //
-//   - plain field: the secret is an image, a host, a name, or another field that is no free text.
+//   - plain field: outside free text, the secret is an image or a name, or has the form of a word, a number or a host.
 //   - image in free text: the overview names what has the form of an image.
 //   - key: the secret is the key of a map.
 //   - short number: the whole value is a number of up to three digits, or a boolean.
@@ -29,7 +29,7 @@ import (
 //   - edit: somebody has typed the secret into a field that gets nothing from an input.
 //   - hashes: the name of a generated ConfigMap, that of a generated Secret in a command, and the digest of inline files.
 //   - no input: the secret comes from a blueprint, a file or a ConfigMap.
-//   - message: an error or a log quotes a secret that is a single word, or that a template has changed.
+//   - message: an error or a log quotes a secret that is a single word, or that a template has cut into short parts.
 func TestAccDrawnSecretsChangeNoText(t *testing.T) {
 	for _, seed := range testneed.Seeds(20, 1, 2) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -87,7 +87,7 @@ func (s *story) textsWithSecrets(cases []secretCase, random *rand.Rand) map[stri
 	for _, c := range cases {
 		typed := s.manifests(c.typedByHand(secrets[c.name+"-typed"]))[0]
 		switch c.plan {
-		case planAdopts:
+		case planAdopts, planAdoptsPlain:
 			s.create(typed)
 		case planResets:
 			s.edit(s.place(c.field.id+"/NAMESPACE/"+c.name), func(live map[string]any) { overwrite(live, typed) })
@@ -133,9 +133,9 @@ func (s *story) configureSecretCases(cases []secretCase, version string) {
 	for _, c := range cases {
 		secret, usesSecret, more := "first", true, ""
 		switch {
-		case (c.plan == planCreates || c.plan == planAdopts) && !isLast:
+		case (c.plan == planCreates || c.plan == planAdopts || c.plan == planAdoptsPlain) && !isLast:
 			continue
-		case c.plan == planAdds && !isLast, c.plan == planRemoves && isLast:
+		case c.plan == planAdds && !isLast, c.plan == planRemoves && isLast, c.plan == planAdoptsPlain:
 			secret = ""
 		case c.plan == planUpgrades && isLast:
 			usesSecret = false

@@ -15,8 +15,8 @@ func TestAccHiddenValues(t *testing.T) {
 	s.apply()
 
 	s.component(`values = { password = "new-Kp42mVb9", level = "silent" }`, `sensitive_values = yamlencode({ login = "Ws37dFg1" })`)
-	s.expectSays(s.plan(), ".data.level: changes with values.level", ".data.password: (sensitive) -> (sensitive)",
-		".data.token: (sensitive) -> (removed)", ".data.login: (sensitive) -> (sensitive, v1)")
+	s.expectSays(s.plan(), ".data.level: changes with values.level", ".data.password: changes with values.password",
+		`.data.token: (from set["token"]) -> (removed)`, ".data.login: (sensitive) -> (sensitive, v1)")
 
 	s.replace("provider.tf", "kubernetes {", "plan_details = \"fields\"\n  kubernetes {")
 	s.expectSays(s.plan(), ".data.level: changed", ".data.token: removed")

@@ -33,13 +33,14 @@ func TestAccOwnSecretsAreHidden(t *testing.T) {
 	s.replace("manifests/app.yaml", `\ntoken: hunter2-inner`, "")
 	s.replace("manifests/app.yaml", `header: "Bearer hunter2-inner"`, "level: debug")
 	quiet(s.report(0), "debug", ".data.header", ".data.url")
-	quiet(s.plan("-out=saved.tfplan"), `"debug"`, ".data.header: (sensitive) -> (removed)", ".data.url: (sensitive) -> (sensitive)")
+	quiet(s.plan("-out=saved.tfplan"), `"debug"`, ".data.header: (hidden text) -> (removed)", ".data.url: changes, but the text is hidden")
 	quiet(s.terraform(0, "apply", "-no-color", "-input=false", "saved.tfplan"))
 	s.expectEmptyPlan()
 
-	// The password leaves the Secret, and moves to another field.
+	// The password leaves the Secret, and the source.
 	s.replace("manifests/app.yaml", "  password: hunter2-two\n", "")
-	s.replace("manifests/app.yaml", `url: "postgres://orders:hunter2-two@db"`, "login: hunter2-two")
-	quiet(s.plan("-refresh=false"), ".data.login: (none) -> (sensitive)", ".data.url: (sensitive) -> (removed)")
-	quiet(s.report(0), ".data.login")
+	s.replace("manifests/app.yaml", "login hunter2-two", "login")
+	s.replace("manifests/app.yaml", `url: "postgres://orders:hunter2-two@db"`, "login: none")
+	quiet(s.plan("-refresh=false"), `.data.login: (none) -> "none"`, ".data.url: (hidden text) -> (removed)")
+	quiet(s.report(0, "-refresh=false"), ".data.url")
 }

@@ -25,7 +25,7 @@ func TestAccAVariableDoesNotUncoverTheDefaultPassword(t *testing.T) {
 		t.Helper()
 		s.expectOmits(s.report(0), "hunter2")
 		said := s.apply()
-		s.expectSays(said, ".data.login: (sensitive) -> (sensitive)")
+		s.expectSays(said, ".data.login: changes with values.password")
 		s.expectOmits(said, "hunter2")
 	}
 	s.chart(`values = { password = "$(PASSWORD)" }`)

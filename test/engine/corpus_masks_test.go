@@ -53,7 +53,7 @@ func TestCorpusMasksNoWords(t *testing.T) {
 				}
 			}
 			for _, text := range shown {
-				if p.Preview.Component.Hidden.Own.Finds(text) {
+				if p.Preview.Privacy().RepeatsSecret(text) {
 					t.Errorf("the details would hide %q", text)
 				}
 			}

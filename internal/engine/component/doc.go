@@ -19,6 +19,6 @@
 //   - When is an object ready? conditions.go, readiness.go.
 //   - Which fields are ignored, exported or patched? field_paths.go, exports.go, patch.go.
 //   - What does a stop change? stop.go.
-//   - What must a plan not print? privacy.go, own_secrets.go, secret_fields.go.
+//   - What must a plan not print? privacy.go, ordinary_inputs.go, secret_fields.go.
 //   - What does a rendering leave for later runs? generated.go, asked_apis.go, chart_info.go.
 package component

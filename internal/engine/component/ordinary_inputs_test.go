@@ -38,8 +38,4 @@ func TestQuotableInputs(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
-
-	if given.IsEmpty() || !(OrdinaryInputs{PostBuild: map[string]any{"config_hash": true}}).IsEmpty() {
-		t.Error("only texts that get into objects are inputs")
-	}
 }

@@ -39,7 +39,7 @@ func (pl Planner) Continue(
 	}
 
 	// The awaited objects are those of others, with the reconcile policy never.
-	awaited, readErr := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, false)
+	awaited, readErr := check.ReadAwaited(ctx, pl.Access, v, false)
 	options := Options{Apply: true, Approved: approved, ApprovedLosses: p.approvedLosses}
 	result, err := pl.Run(ctx, check.Request{
 		Preview:  v,

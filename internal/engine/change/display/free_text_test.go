@@ -16,7 +16,7 @@ import (
 )
 
 // censorOfShop knows a source, a licence and a file that change, and a hook, a mode and an inline file that stay.
-func censorOfShop() *redact.Censor {
+func censorOfShop(passwords ...*redact.Redactor) *redact.Censor {
 	return redact.NewCensor(func() (redact.Vocabulary, []redact.Input) {
 		public := redact.Vocabulary{}
 		public.Add("--serve --h2c --licence --port=8080 9090 workers 4 8 info https://chat.example.com/in/ a conf spec peers key pin",
@@ -27,7 +27,7 @@ func censorOfShop() *redact.Censor {
 		}
 		return public, redact.JoinInputs(
 			version("amber-Heron-31", "Host elastic\nRetry never"), version("violet-Otter-58", "Host search\n\nRetry five\nTls strict"))
-	})
+	}, passwords...)
 }
 
 func TestDetailsOfFreeText(t *testing.T) {
@@ -154,31 +154,50 @@ func TestAShortInputChangesOneLine(t *testing.T) {
 	}
 }
 
-// The rule for free text does not replace the searches for secrets: each of them hides something that it would print.
-func TestSearchesHideWhatTheRuleForFreeTextPrints(t *testing.T) {
+// Each of these values has only public words, or a form that is printed in any case.
+func TestAGuessHidesWhatTheRuleForWordsPrints(t *testing.T) {
 	t.Parallel()
-	for name, test := range map[string]struct {
-		after, secret string
-		search        component.Hidden
-	}{
-		"a password in a plain field":   {"{host: amber-Heron-31}", "Heron", component.Hidden{Texts: redact.New("amber-Heron-31")}},
-		"its encoding in a plain field": {"{host: 616d626572}", "616d", component.Hidden{Texts: redact.New("amber")}},
-		"a value of a Helm release":     {"{host: db7.internal}", "db7", component.Hidden{HelmValues: redact.New("db7.internal")}},
-		"the default password of a chart": {
-			"{data: {a: changeme}}", "changeme", component.Hidden{Own: &component.OwnSecrets{Texts: redact.New("changeme")}},
-		},
+	for name, test := range map[string]struct{ before, after, password, hidden string }{
+		"a password of one word":    {"{host: info}", "{host: sesame}", "sesame", "sesame"},
+		"one in the form of a host": {"{host: info}", "{host: open.sesame}", "open.sesame", "sesame"},
+		"its counterpart":           {"{host: typed}", "{host: sesame}", "sesame", "typed"},
+		"its encoding in an image":  {"{image: a}", "{image: a/616d626572}", "amber", "616d"},
+		"one that the source has":   {"{data: {a: info}}", "{data: {a: changeme}}", "changeme", "changeme"},
 	} {
-		details := func(hidden component.Hidden) string {
-			hidden.Censor = censorOfShop()
-			c := changeOf(t, "A/a", "{host: info, data: {a: info}}", test.after)
-			c.Privacy = component.Component{Hidden: hidden}.Privacy
-			return Details(c, false)
+		details := func(passwords *redact.Redactor) string {
+			c := changeOf(t, "A/a", test.before, test.after)
+			c.Privacy = func(string) diff.Privacy {
+				return diff.Privacy{FreeText: diff.FreeText{Censor: censorOfShop(passwords), HasPassword: passwords.Finds}}
+			}
+			return Details(c, false) + Text(overview.Of(c, nil))
 		}
-		if got := details(component.Hidden{}); !strings.Contains(got, test.secret) {
-			t.Errorf("%s: the rule alone hides it, so the search may be needless:\n%s", name, got)
+		if got := details(nil); !strings.Contains(got, test.hidden) {
+			t.Errorf("%s: the rule alone hides it, so the guess may be needless:\n%s", name, got)
 		}
-		if got := details(test.search); strings.Contains(got, test.secret) {
+		if got := details(redact.New(test.password)); strings.Contains(got, test.hidden) {
 			t.Errorf("%s is printed:\n%s", name, got)
+		}
+	}
+}
+
+func TestAReferenceIsTrue(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct{ otherWas, otherIs, want string }{
+		"another value changes alike":     {"public", "internal", "values.other or values.own"},
+		"it had another text":             {"mixed", "internal", "values.own"},
+		"it has always had the same text": {"internal", "internal", "values.own"},
+	} {
+		censor := redact.NewCensor(func() (redact.Vocabulary, []redact.Input) {
+			version := func(own, other string) []redact.Input {
+				return redact.InputsIn("values", map[string]any{"own": own, "other": other})
+			}
+			return redact.Vocabulary{"a": true}, redact.JoinInputs(version("internal", test.otherIs), version("public", test.otherWas))
+		})
+		c := changeOf(t, "A/a", "{data: {a: public}}", "{data: {a: internal}}")
+		c.Privacy = func(string) diff.Privacy { return diff.Privacy{FreeText: diff.FreeText{Censor: censor}} }
+
+		if diff := cmp.Diff("A/a: .data.a: changes with "+test.want+"\n", Details(c, false)); diff != "" {
+			t.Errorf("%s: %s", name, diff)
 		}
 	}
 }
@@ -205,7 +224,7 @@ func TestLinesBesideAGuessedPasswordReferToInputs(t *testing.T) {
 	c := changeOf(t, "A/a", `{data: {conf: "a hunter2\nworkers 4\nlicence: amber-Heron-31\n"}}`,
 		`{data: {conf: "a hunter2\nworkers 8\nlicence: violet-Otter-58\n"}}`)
 	c.Privacy = func(string) diff.Privacy {
-		return diff.Privacy{WithoutGuesses: redact.New("hunter2").Redact, FreeText: diff.FreeText{Censor: censorOfShop()}}
+		return diff.Privacy{FreeText: diff.FreeText{Censor: censorOfShop(redact.New("hunter2")), HasPassword: redact.New("hunter2").Finds}}
 	}
 
 	want := "A/a\n  .data.conf:\n    - workers 4\n    + workers 8\n    ~ licence: … changes with values.licence\n"

@@ -88,7 +88,7 @@ func TestDetailsOfANewService(t *testing.T) {
 		},
 		"a value is guessed to be secret": {
 			manifest: external,
-			privacy:  diff.Privacy{WithoutGuesses: strings.NewReplacer("db", "(sensitive)").Replace},
+			privacy:  diff.Privacy{FreeText: diff.FreeText{HasPassword: func(text string) bool { return strings.Contains(text, "db") }}},
 			want:     masked,
 		},
 		"a text has a password": {

@@ -2,7 +2,6 @@ package fields
 
 import (
 	"encoding/base64"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -18,8 +17,8 @@ import (
 )
 
 // LongTexts are the texts that state JSON elides, by their elisions: the size and digest from [Elide].
-// An empty text is withheld, because it is binary, too large, or contains a secret. It stays so even
-// when nobody knows that secret any more.
+// They have stand-ins for their passwords; see [redact.WithStandIns]. An empty text is withheld, because it is binary
+// or too large, or because an earlier release has found a secret in it.
 type LongTexts map[string]string
 
 // Limits of [LongTexts], in bytes.
@@ -34,8 +33,9 @@ type TextSources struct {
 	Former LongTexts
 	// Objects are whole objects, live or rendered, by key.
 	Objects map[string]*unstructured.Unstructured
-	// IsSecret reports whether a text contains a known secret.
-	IsSecret func(text string) bool
+	// Secrets find the known secrets, and Key is that of the record, with which they are hashed.
+	Secrets []*redact.Redactor
+	Key     []byte
 }
 
 // TextsOf returns the texts behind the elisions in the state JSON of objects, so that a later plan can show which
@@ -57,39 +57,16 @@ func (s TextSources) TextsOf(stateJSON map[string]string) LongTexts {
 		return nil
 	}
 
-	// Withhold the texts that exceed the limit or contain a secret. Sorting makes each run choose the same ones.
+	// Withhold the texts that exceed the limit. Sorting makes each run choose the same ones.
 	room := allTextsLimit
 	for _, elision := range slices.Sorted(maps.Keys(texts)) {
-		// A text with a secret counts towards the limit, too. So finding one more secret does not change which of the
-		// other texts are stored.
+		texts[elision] = redact.WithStandIns(texts[elision], s.Key, s.Secrets...)
 		room -= len(texts[elision])
-		if room < 0 || s.IsSecret(texts[elision]) || redact.HasPassword(texts[elision]) {
+		if room < 0 {
 			texts[elision] = ""
 		}
 	}
 	return texts
-}
-
-// PasswordsIn returns the place of the first password in each long text of some objects, by the text's elision.
-// A plan hides such a text, and names the place. If the password is only a sample, the user can then remove it.
-func (s TextSources) PasswordsIn(stateJSON map[string]string) map[string]string {
-	places := map[string]string{}
-	for id, whole := range s.Objects {
-		for pointer, elision := range elidedTexts(stateJSON[id]) {
-			text := textAt(whole, pointer, elision)
-
-			key, line := redact.FirstPassword(text)
-			switch {
-			case line == 0: // The text has no password.
-			case key == "", // The password has no key, as in a URL.
-				s.IsSecret(text): // The text has a known secret, and what looks like a key can be a part of it.
-				places[elision] = fmt.Sprintf("a value in line %d", line)
-			default:
-				places[elision] = fmt.Sprintf("%s in line %d", Short(key), line)
-			}
-		}
-	}
-	return places
 }
 
 // Cover reports whether each elided text in an object's state JSON is present or withheld.

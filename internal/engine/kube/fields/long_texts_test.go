@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // keptTexts returns the long texts of an object with some fields in its spec. The only secret is "hunter2".
@@ -22,7 +23,7 @@ func keptTexts(t *testing.T, kind string, spec map[string]any, former LongTexts)
 	}
 	texts := TextSources{
 		Former: former, Objects: map[string]*unstructured.Unstructured{"key": whole},
-		IsSecret: func(text string) bool { return strings.Contains(text, "hunter2") },
+		Secrets: []*redact.Redactor{redact.New("hunter2")}, Key: []byte("key"),
 	}.TextsOf(map[string]string{"key": shown})
 	if !texts.Cover(shown) {
 		t.Error("a text is neither kept nor withheld, so each refresh would read it again")
@@ -40,8 +41,6 @@ func TestWhichLongTextsAreKept(t *testing.T) {
 		"a list of words":               {text: long, kept: true},
 		"a file from Windows":           {text: "\ufeff" + strings.ReplaceAll(long, "\n", "\r\n"), kept: true},
 		"a short text":                  {text: "word"},
-		"a text with a secret":          {text: long + "hunter2"},
-		"a stored text with a secret":   {text: long + "hunter2", former: LongTexts{Elide(long + "hunter2"): long + "hunter2"}},
 		"a text with a former secret":   {text: long, former: LongTexts{Elide(long): ""}},
 		"a masked text":                 {text: long, field: "masked"},
 		"any field of a Secret":         {text: long, kind: "Secret"},
@@ -49,7 +48,6 @@ func TestWhichLongTextsAreKept(t *testing.T) {
 		"control characters":            {text: long + "\x1b[2J"},
 		"a text that looks like a mask": {text: Mask(2)},
 		"a text above the limit":        {text: strings.Repeat(long, 105)},
-		"a text with a password":        {text: long + "password: Zq9-x7Tk2\n"},
 		"bytes that are no UTF-8":       {text: long + "\xff"},
 		"base64 in lines of 60":         {text: strings.Repeat(strings.Repeat("A", 60)+"\n", 200)},
 		"long lines that are no base64": {text: strings.Repeat(strings.Repeat("a ", 40)+"\n", 200), kept: true},
@@ -95,7 +93,7 @@ func TestWhereALongTextIsTakenFrom(t *testing.T) {
 			return parsed(t, strings.ReplaceAll(content, "LONG", fmt.Sprintf("%q", text)))
 		}
 		inState := object.LeafText(with(c.inState, Elide(long)))
-		sources := TextSources{IsSecret: func(string) bool { return false }}
+		sources := TextSources{}
 		if c.live != "" {
 			sources.Objects = map[string]*unstructured.Unstructured{"key": {Object: with(c.live, long)}}
 		}
@@ -110,20 +108,15 @@ func TestWhereALongTextIsTakenFrom(t *testing.T) {
 	}
 }
 
-func TestHowAPasswordInALongTextIsNamed(t *testing.T) {
-	for name, c := range map[string]struct{ line, want string }{
-		"there is none":                   {"level: info", ""},
-		"it has a key":                    {"password: Zq9-x7Tk2", "password in line 1"},
-		"it is in a URL":                  {"db://app:Zq9-x7Tk2@db", "a value in line 1"},
-		"its key may be part of a secret": {"hunter2_password: Zq9-x7Tk2", "a value in line 1"},
-	} {
-		text := c.line + strings.Repeat("\na line", 2000)
-		sources := TextSources{
-			Objects:  map[string]*unstructured.Unstructured{"key": {Object: map[string]any{"a": text}}},
-			IsSecret: func(text string) bool { return strings.Contains(text, "hunter2") },
-		}
-		if got := sources.PasswordsIn(map[string]string{"key": `{"a":"` + Elide(text) + `"}`})[Elide(text)]; got != c.want {
-			t.Errorf("%s: got %q", name, got)
+func TestALongTextIsKeptWithoutItsPasswords(t *testing.T) {
+	long := strings.Repeat("word\n", 2000)
+	for _, line := range []string{"as hunter2", "password: hunter3", "db://app:hunter3@db"} {
+		text := long + line
+		for _, former := range []LongTexts{nil, {Elide(text): text}} {
+			got := keptTexts(t, "Widget", map[string]any{"a": text}, former)[Elide(text)]
+			if rest, isKept := strings.CutPrefix(got, long); !isKept || strings.Contains(rest, "hunter") {
+				t.Errorf("%s: %d bytes are kept, and end with %q", line, len(got), rest)
+			}
 		}
 	}
 }

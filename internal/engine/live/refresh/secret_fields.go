@@ -1,19 +1,16 @@
 package refresh
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
-	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// noteSecrets keeps what looks like a secret in the live Secrets out of all messages of the run. It also returns
-// a search for only these values, because a chart may repeat a password in a ConfigMap, for example.
+// noteSecrets keeps what looks like a secret in the live Secrets out of all messages of the run, and out of the
+// public words. It also returns a search for only these values, because a chart may repeat them.
 func (r *refresher) noteSecrets(live observe.LiveObjects) *redact.Redactor {
 	var texts []string
 	// A value that only names one of the component's objects does not look like a secret.
@@ -27,8 +24,12 @@ func (r *refresher) noteSecrets(live observe.LiveObjects) *redact.Redactor {
 		}
 	}
 
-	// liveSecrets treats the values as guesses, because only then may [secretFields] hide single lines of a text
-	// instead of all of it.
+	// An earlier release may have stored the words of these passwords as public ones.
+	public := redact.Vocabulary{}
+	public.Add(r.in.Prior.Private.PublicWords)
+	public.Remove(texts...)
+	r.result.PublicWords = public.String()
+
 	liveSecrets := redact.New()
 	liveSecrets.AddGuesses(texts)
 	r.in.Access.Secrets.AddChoices(texts)
@@ -38,31 +39,4 @@ func (r *refresher) noteSecrets(live observe.LiveObjects) *redact.Redactor {
 		secrets.Allow(r.in.Record.Namespace, r.in.Record.Name)
 	}
 	return liveSecrets
-}
-
-// secretFields returns the sorted JSON pointers to the unmasked fields of the state that contain a secret, by the key
-// of the object. With them, a plan can hide the former value of such a field.
-func secretFields(stateJSON map[string]string, secrets *redact.Redactor) map[string][]string {
-	if secrets.Empty() {
-		return nil
-	}
-
-	found := map[string][]string{}
-	for key, text := range stateJSON {
-		// An object that was never applied has no JSON, and no fields.
-		content, _ := object.DecodeCanonical(text)
-		for at, leaf := range jsonvalue.Leaves(content) {
-			if !fields.IsMasked(leaf) && secrets.Finds(fmt.Sprint(leaf)) {
-				found[key] = append(found[key], at.Pointer())
-
-				// In a script or a configuration file, it can be enough to hide single lines. Each of them
-				// gets a further pointer that ends in its index.
-				for _, line := range secrets.GuessedLines(fmt.Sprint(leaf)) {
-					found[key] = append(found[key], fmt.Sprintf("%s/%d", at.Pointer(), line))
-				}
-			}
-		}
-		slices.Sort(found[key])
-	}
-	return found
 }

@@ -23,17 +23,21 @@ func TestPublicWordsOfASource(t *testing.T) {
 	if err := errors.Join(headerErr, writeErr, archive.Close(), zipped.Close()); err != nil {
 		t.Fatal(err)
 	}
-	files := memfs.New(map[string][]byte{"app.yaml": []byte("written"), "charts/db.tgz": packed.Bytes(), "logo.png": []byte("\x00binary")})
+	files := memfs.New(map[string][]byte{
+		"app.yaml": []byte("written"), "charts/db.tgz": packed.Bytes(), "logo.png": []byte("\x00binary"),
+		"values.yaml": []byte("password: changeme\nlevel: info\n"),
+	})
 
 	for name, test := range map[string]struct {
 		in     Set
 		inline bool
 		want   map[string]bool
 	}{
-		"a folder":      {want: map[string]bool{"written": true, "packed": true, "logo": true, "binary": false}},
-		"inline files":  {Set{Source: source.Files{"app.yaml": "written"}}, true, map[string]bool{"written": false, "packed": true}},
-		"secret values": {Set{hiddenValues: []any{map[string]any{"region": "north"}}}, false, map[string]bool{"region": true, "north": false}},
-		"a ConfigMap":   {Set{publicReads: []any{map[string]any{"region": "north"}}}, false, map[string]bool{"region": true, "north": true}},
+		"a folder":           {want: map[string]bool{"written": true, "packed": true, "logo": true, "binary": false}},
+		"a default password": {want: map[string]bool{"password": true, "changeme": false, "info": true}},
+		"inline files":       {Set{Source: source.Files{"app.yaml": "written"}}, true, map[string]bool{"written": false, "packed": true}},
+		"secret values":      {Set{hiddenValues: []any{map[string]any{"region": "north"}}}, false, map[string]bool{"region": true, "north": false}},
+		"a ConfigMap":        {Set{publicReads: []any{map[string]any{"region": "north"}}}, false, map[string]bool{"region": true, "north": true}},
 	} {
 		words := redact.Vocabulary{}
 		test.in.AddPublicWords(words, spec.Files{FS: files, Inline: test.inline})

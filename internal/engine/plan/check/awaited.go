@@ -5,11 +5,10 @@ import (
 	"context"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -22,17 +21,15 @@ type Awaited struct {
 // ReadAwaited reads the objects that the component only waits for (reconcile policy never). The plan warns about
 // those that are not ready, and about those that differ from their manifests. nothingToDo says that the plan has
 // no changes, so that no apply will wait.
-func ReadAwaited(
-	ctx context.Context, s *session.Access, c component.Component, rendered *desired.Rendered, nothingToDo bool,
-) (found Awaited, err error) {
-	wants, unserved, err := observe.Resolve(ctx, s, c, rendered.Awaited)
+func ReadAwaited(ctx context.Context, s *session.Access, p preview.Preview, nothingToDo bool) (found Awaited, err error) {
+	wants, unserved, err := observe.Resolve(ctx, s, p.Component, p.Desired.Rendered.Awaited)
 	if err != nil {
 		return found, err
 	}
 
 	for _, want := range wants {
 		change := decide.Awaiting(want)
-		change.Privacy = c.Privacy(want.Key)
+		change.Privacy = p.Privacy().Of(want.Key)
 		found.Changes = append(found.Changes, change)
 
 		// Each step that gets further replaces the reason: the kind is served, then the object exists.
@@ -63,7 +60,7 @@ func ReadAwaited(
 		case !nothingToDo:
 			// The apply will wait for the object.
 			found.Notices = append(found.Notices, notice.Awaited(want.ID, notReadyReason)...)
-		case readable && !c.Stopped:
+		case readable && !p.Component.Stopped:
 			// No apply follows that could notice the problem. An object that cannot be read may well be ready, and a
 			// stopped component runs no pods that could need it.
 			found.Notices = append(found.Notices, notice.AwaitedUnready(want.ID, notReadyReason)...)

@@ -21,7 +21,7 @@ func Corrections(p preview.Preview) []string {
 			map[string]string{item.Key: item.Planned},
 			map[string]string{item.Key: planned},
 			nil,
-			p.Component.Privacy,
+			p.Privacy().Of,
 		)
 		if len(lines) > 1 { // The first line only names the object.
 			blocks = append(blocks, lines)

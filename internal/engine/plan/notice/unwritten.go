@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -45,7 +46,7 @@ func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []
 
 // unwrittenFieldsIn returns the lines of [Unwritten] for an object that state shows. It leaves out
 // values that do not exist yet.
-func unwrittenFieldsIn(c component.Component, planned preview.Planned, want *component.Want) []string {
+func unwrittenFieldsIn(planned preview.Planned, want *component.Want, privacy diff.Privacy) []string {
 	// If an object differs in each rendering, and it is not known where, any difference may be random.
 	whollyNondeterministic := want.Nondeterministic != "" && len(want.NondeterministicFields) == 0
 	// Objects has the object as it stays in the cluster, and CreateOnceManifests its current manifest.
@@ -66,7 +67,7 @@ func unwrittenFieldsIn(c component.Component, planned preview.Planned, want *com
 	return blockOf(want.ID.String(), display.Differences(
 		jsonvalue.Without(has, want.NondeterministicFields),
 		jsonvalue.Without(asked, want.NondeterministicFields),
-		c.Privacy(want.Key),
+		privacy,
 	))
 }
 
@@ -88,7 +89,7 @@ func UnwrittenInState(p preview.Preview) []Notice {
 	}
 	var notices []Notice
 	for _, key := range slices.Sorted(maps.Keys(p.Planned.CreateOnceManifests)) {
-		lines := unwrittenFieldsIn(p.Component, p.Planned, wants[key])
+		lines := unwrittenFieldsIn(p.Planned, wants[key], p.Privacy().Of(key))
 		notices = append(notices, noticeOf(topicUnwritten, lines...)...)
 	}
 	return notices

@@ -58,7 +58,6 @@
 //   - What does a Helm takeover change, and which CRDs does it skip? helm_takeover.go, skipped_crds.go.
 //   - Does another key mean the same object? keys.go, report/takeover.go.
 //   - Which objects need no write although their texts change? remasked.go, upgraded.go.
-//   - What is hidden? free_text.go, own_secrets.go. Whether a guessed secret hides only its line is in
-//     guessed_lines.go, redact/lines.go and diff/guessed_lines.go.
+//   - What is hidden? privacy.go, change/privacy/policy.go.
 //   - What does the record get? generation.go, rewritten_values.go, delete_hooks.go, tests.go.
 package preview

@@ -14,39 +14,25 @@ import (
 // The values of the release count as secrets only until then. So a text with such a value is left out, and not stored
 // as withheld, which it would stay after the takeover.
 func (p Preview) LongTextsToStore(objects map[string]string, takingOver bool) fields.LongTexts {
-	helmValues := p.Component.Hidden.HelmValues
-	p.Component.Hidden.HelmValues = nil
-
 	texts := p.longTexts(objects)
-	if takingOver && helmValues != nil {
-		maps.DeleteFunc(texts, func(_, text string) bool { return helmValues.Finds(text) })
+	if takingOver {
+		maps.DeleteFunc(texts, func(_, text string) bool { return p.Privacy().HasHelmValue(text) })
 	}
 	return texts
 }
 
 // longTexts returns the elided texts of planned or prior objects, given as state JSON. They come from private state
-// and from the manifests, and those with a secret are withheld.
+// and from the manifests, and have stand-ins for their passwords.
 func (p Preview) longTexts(objects map[string]string) fields.LongTexts {
-	return p.textSources(objects).TextsOf(objects)
-}
-
-// textSources returns where the elided texts of some objects can be found: in private state, and in their manifests.
-func (p Preview) textSources(objects map[string]string) fields.TextSources {
-	sources := fields.TextSources{
-		Objects:  map[string]*unstructured.Unstructured{},
-		IsSecret: p.Component.Hidden.FindsSecret,
-	}
-	if p.Baseline.Prior != nil {
-		sources.Former = p.Baseline.Prior.Private.LongTexts
-	}
-
+	sources := p.Privacy().TextSources(p.Baseline.HashKey())
+	sources.Objects = map[string]*unstructured.Unstructured{}
 	for _, want := range p.Desired.Rendered.Wants {
 		// A manifest only has the texts of the planned side. An unknown object can differ when Terraform plans again.
 		if !p.Planned.UnknownContent[want.Key] && objects[want.Key] == p.Planned.Objects[want.Key] {
 			sources.Objects[want.Key] = want.Object
 		}
 	}
-	return sources
+	return sources.TextsOf(objects)
 }
 
 // changedLongTexts returns the long texts of the objects that differ, from before and after the apply.
@@ -54,29 +40,10 @@ func (p Preview) changedLongTexts() fields.LongTexts {
 	texts := fields.LongTexts{}
 	if prior := p.Baseline.Prior; prior != nil {
 		maps.Copy(texts, p.longTexts(p.differingObjects(prior.Objects, p.Planned.Objects)))
-		changing := p.differingObjects(p.Planned.Objects, prior.Objects)
-		mayBeEdited := p.editedObjects()
-		maps.Copy(texts, p.longTexts(changing))
-
-		// Where an edited object gets a variable such as ${PASSWORD} back, the line that it replaces can have the
-		// password. An empty text is withheld, so the plan shows no lines.
-		maps.DeleteFunc(changing, func(key, _ string) bool { return !mayBeEdited(key) })
-		for marker, text := range p.longTexts(changing) {
-			if p.Component.Hidden.FindsVariable(text) {
-				texts[marker] = ""
-			}
-		}
+		maps.Copy(texts, p.longTexts(p.differingObjects(p.Planned.Objects, prior.Objects)))
 	}
+	maps.DeleteFunc(texts, func(_, text string) bool { return p.Privacy().HasHelmValue(text) })
 	return texts
-}
-
-// passwordsInLongTexts says what looks like a password in the planned long texts of the objects that differ.
-func (p Preview) passwordsInLongTexts() map[string]string {
-	if p.Baseline.Prior == nil {
-		return nil
-	}
-	changing := p.differingObjects(p.Planned.Objects, p.Baseline.Prior.Objects)
-	return p.textSources(changing).PasswordsIn(changing)
 }
 
 // differingObjects returns the objects of side that are missing or different in other. One map has the prior objects,

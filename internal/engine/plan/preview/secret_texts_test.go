@@ -16,9 +16,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 	"github.com/kubewave/terraform-provider-component/internal/report"
@@ -39,6 +43,8 @@ type fileState struct {
 type fileUpdate struct {
 	before, after              fileState
 	drifted, refreshed, inList bool
+	// inSource means that the source has the file and the token in clear text.
+	inSource bool
 	// onlyLive is a value that somebody else has added to the Secret.
 	onlyLive string
 }
@@ -57,39 +63,55 @@ func (u fileUpdate) objects(s fileState) map[string]string {
 
 func inBase64(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }
 
-func (u fileUpdate) preview() (p Preview) {
+// rendering returns the plan of a state. Its source has the harmless words of all files.
+func (u fileUpdate) rendering(s fileState, prior *record.Prior, states ...fileState) Preview {
+	source := "data file token -c host one two replica primary pool login password run as a b image slack_api_url with"
+	if u.inSource {
+		source += " " + strings.Join(s.lines, " ") + " " + s.token
+	}
+	login := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "v1", "kind": "Secret", "data": map[string]any{"token": inBase64(s.token)},
+	}}
+	file, _ := jsonvalue.Object(u.objects(s)[fileKey]).(map[string]any)
+
+	p := Preview{Inputs: &inputs.Set{}}
+	p.Baseline.Prior = prior
+	p.Planned.Objects, p.Planned.Changes = u.objects(s), map[string]string{fileKey: "updated (2): .data.file"}
+	p.Desired.Rendered = &desired.Rendered{Wants: []*component.Want{
+		{Key: loginKey, ID: object.ID{Kind: "Secret"}, Object: login}, {Key: fileKey, Object: &unstructured.Unstructured{Object: file}},
+	}}
+	p.Desired.Rendered.Input.Files.FS = memfs.New(map[string][]byte{"app.yaml": []byte(source)})
+
+	p.Component.Hidden.Passwords = redact.New()
+	var versions [][]redact.Input
+	for _, state := range states {
+		values := map[string]any{"passwords": state.passwords}
+		p.Component.Hidden.Passwords.AddGuesses(append(redact.Credentials(values), redact.CredentialVariables(values)...))
+		versions = append(versions, redact.InputsIn("values", values))
+	}
+	p.Component.Hidden.Inputs = func() []redact.Input { return redact.JoinInputs(versions...) }
+	return p.WithPrivacy("")
+}
+
+func (u fileUpdate) preview() Preview {
+	// An edit is in the state's object, but was never applied.
+	applied := u.before
+	if u.drifted {
+		applied.lines = u.after.lines
+	}
+	first := u.rendering(applied, nil, applied)
+
 	prior := &record.Prior{State: record.State{Objects: u.objects(u.before), Changes: map[string]string{fileKey: "created (1)"}}}
 	prior.Status = component.StatusReady
+	prior.Private.PublicWords = first.PublicWordsToStore(first.Planned.Objects, true)
+	prior.Private.SecretFields = first.Privacy().FieldsToStore(first.Planned.Objects)
 	if u.drifted {
 		prior.Changes[fileKey] = "drifted: .data.file"
 	}
-	key := []byte("key")
-	hash := object.KeyedHash(key, object.LeafText(inBase64(u.before.token)))
-	prior.Private.MaskedValues = map[string]map[string]record.MaskedValue{loginKey: {"/data/token": {Hash: hash}}}
-	live := redact.New()
-	live.AddGuesses([]string{u.before.token, u.onlyLive})
-	if text := strings.Join(u.before.lines, "\n") + "\n"; u.refreshed && live.Finds(text) {
-		pointers := []string{"/data/file"}
-		if u.inList {
-			pointers[0] += "/1"
-		}
-		for _, line := range live.GuessedLines(text) {
-			pointers = append(pointers, fmt.Sprintf("%s/%d", pointers[0], line))
-		}
-		prior.Private.SecretFields = map[string][]string{fileKey: pointers}
+	if u.refreshed {
+		prior.Private.SecretFields = fields.WithPasswords(prior.Objects, redact.New(u.before.token, u.onlyLive), nil)
 	}
-	p.Baseline.Prior, p.Baseline.Record = prior, &record.Record{Key: key}
-	p.Planned.Objects, p.Planned.Changes = u.objects(u.after), map[string]string{fileKey: "updated (2): .data.file"}
-	login := &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "v1", "kind": "Secret", "data": map[string]any{"token": inBase64(u.after.token)},
-	}}
-	p.Desired.Rendered = &desired.Rendered{Wants: []*component.Want{{Key: loginKey, ID: object.ID{Kind: "Secret"}, Object: login}}}
-	p.Component.Hidden.Texts = redact.New()
-	values := map[string]any{"passwords": []any{u.before.passwords, u.after.passwords}}
-	p.Component.Hidden.Texts.AddGuesses(redact.Credentials(values))
-	p.Component.Hidden.Variables = redact.New(redact.CredentialVariables(values))
-	p.Component.Hidden.Own = p.OwnSecrets()
-	return p
+	return u.rendering(u.after, prior, u.after, u.before)
 }
 
 // printed returns all that users read about the update, by its place.
@@ -109,7 +131,7 @@ func (u fileUpdate) printed(t *testing.T, p Preview) map[string]string {
 	}
 	return map[string]string{
 		"details": details, "overview": display.Text(overview.Of(p.Change(), nil)), "report": r.Markdown(report.CommentLimit),
-		"warning": display.Text(display.PendingChanges(p.Baseline.Prior.Objects, p.Planned.Objects, nil, p.Component.Privacy)),
+		"warning": display.Text(display.PendingChanges(p.Baseline.Prior.Objects, p.Planned.Objects, nil, p.Privacy().Of)),
 	}
 }
 
@@ -219,6 +241,7 @@ func TestAChangeBesideAPasswordPrintsNoOtherLine(t *testing.T) {
 			passwords := []any{"plum-Tree7"}[:w.IntN(2)]
 			u := fileUpdate{before: fileState{lines: lines, passwords: passwords}, after: fileState{lines: slices.Clone(lines), passwords: passwords}}
 			u.inList = w.IntN(2) == 0
+			u.inSource = w.IntN(2) == 0
 			u.after.lines[slices.Index(lines, "host: one")] = "host: two"
 			printed := u.printed(t, u.preview())
 			for place, text := range printed {

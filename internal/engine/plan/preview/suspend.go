@@ -12,14 +12,14 @@ import (
 
 // Suspend returns the planned values of the state, so that the plan is empty, and a warning about the pending
 // changes. The record keeps the inventory and what was applied last.
-func (p Planned) Suspend(c component.Component, prior *record.Prior) (_ Planned, warnings []fault.Warning) {
+func (p Planned) Suspend(c component.Component, prior *record.Prior, privacy display.PrivacyOf) (_ Planned, warnings []fault.Warning) {
 	// A component that is created with suspend = true has no state, and gets one without objects.
 	before := record.Prior{State: record.State{Revision: 1}}
 	if prior != nil {
 		before = *prior
 	}
 
-	pending := display.PendingChanges(before.Objects, p.Objects, p.UnknownContent, c.Privacy)
+	pending := display.PendingChanges(before.Objects, p.Objects, p.UnknownContent, privacy)
 	summary := "suspended"
 	if len(pending) > 0 {
 		summary += ": " + p.Summary

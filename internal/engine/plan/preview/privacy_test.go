@@ -28,16 +28,9 @@ func updateOfEntry(source, before, after string) Preview {
 	rendered.Input.Files.FS = memfs.New(map[string][]byte{"a.yaml": []byte(source)})
 
 	p := Preview{Inputs: &inputs.Set{}, Desired: desired.Set{Rendered: rendered}}
-	p.Component.Hidden.HasInputs = true
 	p.Component.Hidden.Inputs = func() []redact.Input { return []redact.Input{{Name: "values.licence", Text: "amber-Heron-31"}} }
 	p.Baseline.Prior = &record.Prior{State: record.State{Objects: entryOf(before), Changes: map[string]string{}, Status: component.StatusReady}}
 	p.Planned.Objects = entryOf(after)
-	return p
-}
-
-func censored(p Preview) Preview {
-	p.Component.Hidden.Censor = p.Censor("")
-	p.Component.Hidden.EditedManifests = p.EditedManifests()
 	return p
 }
 
@@ -51,12 +44,8 @@ func TestWhatIsPrintedOfTheOldSide(t *testing.T) {
 	}{
 		"nothing is known of it":   {func(*Preview) {}, hidden},
 		"the former source had it": {func(p *Preview) { p.Baseline.Prior.Private.PublicWords = "trace" }, shown},
-		"there are no inputs":      {func(p *Preview) { p.Component.Hidden.Inputs = nil }, shown},
-		"a failed apply has removed the last input": {func(p *Preview) {
-			p.Component.Hidden.Inputs = nil
-			p.Baseline.Prior.Private.PublicWords = "true"
-		}, hidden},
-		"somebody has typed it": {drifts, shown},
+		"there are no inputs":      {func(p *Preview) { p.Component.Hidden.Inputs = func() []redact.Input { return nil } }, hidden},
+		"somebody has typed it":    {drifts, shown},
 		"but the manifest changes, too": {func(p *Preview) {
 			drifts(p)
 			p.Planned.ManifestDigests = map[string]string{entryKey: "new"}
@@ -68,7 +57,7 @@ func TestWhatIsPrintedOfTheOldSide(t *testing.T) {
 	} {
 		p := updateOfEntry("info", "trace", "info")
 		test.edit(&p)
-		if got, _ := censored(p).Details(false); !strings.Contains(got, test.want) {
+		if got, _ := p.WithPrivacy("").Details(false); !strings.Contains(got, test.want) {
 			t.Errorf("%s: got %s", name, got)
 		}
 	}
@@ -78,18 +67,13 @@ func TestWhichPublicWordsAreStored(t *testing.T) {
 	t.Parallel()
 	p := updateOfEntry("info unused", "trace amber-Heron-31", "info amber-Heron-31")
 	p.Baseline.Prior.Private.PublicWords = "gone trace"
-	p = censored(p)
+	p = p.WithPrivacy("")
 
-	if got := p.PublicWordsToStore(p.Planned.Objects, true); got != "a info true" {
+	if got := p.PublicWordsToStore(p.Planned.Objects, true); got != "a info" {
 		t.Errorf("after a success: %q", got)
 	}
-	if got := p.PublicWordsToStore(p.Baseline.Prior.Objects, false); got != "a info trace true" {
+	if got := p.PublicWordsToStore(p.Baseline.Prior.Objects, false); got != "a info trace" {
 		t.Errorf("after a failure: %q", got)
-	}
-
-	p.Component.Hidden.HasInputs = false
-	if p.PublicWordsToStore(p.Planned.Objects, true) != "" || p.PublicWordsToStore(p.Planned.Objects, false) == "" {
-		t.Error("the rule must end with the first successful apply without inputs")
 	}
 }
 
@@ -98,7 +82,7 @@ func TestOnlyAMentionedVariableMakesTextsUnknown(t *testing.T) {
 	for source, want := range map[string]bool{"info debug ROLE": true, "info debug ${ROLE}": false} {
 		p := updateOfEntry(source, "info", "debug")
 		p.Component.Unresolved = []string{"ROLE"}
-		if _, known := censored(p).Details(false); known != want {
+		if _, known := p.WithPrivacy("").Details(false); known != want {
 			t.Errorf("%s: the details are known: %v", source, known)
 		}
 	}

@@ -1,0 +1,40 @@
+package engine_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+func TestLengthDoesNotChangeWhatIsHidden(t *testing.T) {
+	t.Parallel()
+	const secret = "---\n{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: PASSWORD}}"
+	for name, c := range map[string]struct{ line, beside string }{
+		"a sample":       {line: "# adminPassword: PASSWORD"},
+		"a URL":          {line: "url: redis://:PASSWORD@cache"},
+		"a known secret": {line: "login PASSWORD", beside: secret},
+		"a private key":  {line: "-----BEGIN PRIVATE KEY-----\nhunter\nPASSWORD\n-----END PRIVATE KEY-----"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			manifests := func(replicas, password string) string {
+				return strings.ReplaceAll(withLongFile("replicas: "+replicas+"\n"+c.line)+c.beside, "PASSWORD", password)
+			}
+			s := newRig(t).story("c", manifests("1", "hunter2-Zq9x"))
+			s.component.Hidden.Inputs = func() []redact.Input { return nil }
+			s.mustApply()
+			s.refresh()
+			s.wantOmits(fmt.Sprint(s.prior.Private), "hunter2")
+
+			s.write(manifests("2", "hunter2-Zq9x"))
+			s.compare(s.place("ConfigMap/NAMESPACE/long\n  .data.file:\n    - replicas: 1\n    + replicas: 2\n"), s.unrefreshedDetails())
+
+			s.write(manifests("2", "hunter3-Hv3m"))
+			details := s.unrefreshedDetails()
+			s.wantSays(details, "+ replicas: 2", "changes, but the text is hidden")
+			s.wantOmits(details, "hunter", "Masked")
+		})
+	}
+}

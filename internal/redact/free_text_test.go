@@ -32,7 +32,7 @@ func printed(text string, lines []Line) string {
 
 func TestFreeTextShowsOnlyPublicWords(t *testing.T) {
 	t.Parallel()
-	censor := censorOf("--level={{ .level }} # info, debug\n--licence --port=8080 postgres://app@db ${hook} api_url Größe",
+	censor := censorOf("--level={{ .level }} # info, debug\n--licence --port=8080 postgres://app@db ${hook} api_url Größe \"\\nserve\"",
 		Input{Name: "values.level", Text: "debug"},
 		Input{Name: "values.licence", Text: "amber-Heron-31"},
 		Input{Name: "values.pin", Text: "x7q"},
@@ -48,6 +48,7 @@ func TestFreeTextShowsOnlyPublicWords(t *testing.T) {
 		"the source's own text":            {"--port=8080", "--port=8080"},
 		"in another case":                  {"INFO Größe", "INFO Größe"},
 		"a key of the values":              {"--extraFlag=true8080", "--extraFlag=(hidden text)"},
+		"a word after an escape":           {"serve", "serve"},
 		"a switch":                         {"False", "False"},
 		"a small number":                   {"250", "250"},
 		"a longer number":                  {"2500", "(hidden text)"},

@@ -18,7 +18,12 @@ const variableStart = "${"
 func (v Vocabulary) Add(texts ...string) {
 	for _, text := range texts {
 		for at := range wordsIn(text) {
-			v.note(strings.ToLower(text[at.start:at.end]))
+			word := text[at.start:at.end]
+			v.note(strings.ToLower(word))
+			// In a quoted string, an escape such as \n is no part of the word that follows it.
+			if at.start > 0 && text[at.start-1] == '\\' && len(word) > 1 && strings.ContainsAny(word[:1], "nrt") {
+				v.note(strings.ToLower(word[1:]))
+			}
 		}
 		for _, rest := range strings.Split(text, variableStart)[1:] {
 			v.note(variableStart + leadingVariable.FindStringSubmatch(rest)[1])

@@ -26,7 +26,8 @@ func TestAccDrawnSecretsChangeNoTextOfAFailure(t *testing.T) {
 
 			for _, c := range cases {
 				isQuoted := slices.ContainsFunc(firstLogs, func(log string) bool { return strings.Contains(log, c.name) })
-				if isQuoted == (c.mishap == failsEarly) {
+				// A declared secret masks the whole annotation that has the simulated log.
+				if want := c.mishap != failsEarly && !strings.Contains(c.move, "sensitive_values"); isQuoted != want {
 					t.Errorf("%+v: the log is quoted: %v", c, isQuoted)
 				}
 			}

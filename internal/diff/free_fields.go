@@ -83,7 +83,8 @@ func (f freeFields) judges(at jsonvalue.Path, leaf any) bool {
 	isIdentity := field == "apiVersion" || field == "kind" ||
 		(field == "name" && len(at) > 1 && (at[len(at)-2] == "metadata" || isIndex(at[len(at)-2])))
 	namesObject := (field == "name" || field == "namespace" || strings.HasSuffix(field, "Name")) && objectName.MatchString(text)
-	return !isIdentity && !namesObject && field != "image" && field != "imageName" && !redact.IsOrdinary(text)
+	isSchemaOfCRD := f.isBuiltIn && field == "schema" && IsElided(text)
+	return !isIdentity && !namesObject && !isSchemaOfCRD && field != "image" && field != "imageName" && !redact.IsOrdinary(text)
 }
 
 func isIndex(token string) bool { return token != "" && strings.Trim(token, "0123456789") == "" }

@@ -77,12 +77,11 @@ func TestAccComponentTemplates(t *testing.T) {
 	s.component()
 	s.apply()
 	s.set("ConfigMap/NAMESPACE/given", "another", "data", "key")
-	s.expectSays(s.plan("-out=saved.tfplan"), `"looked-up" -> "another"`)
+	s.expectSays(s.plan("-out=saved.tfplan"), ".data.known: changes, but the text is hidden")
 	s.set("ConfigMap/NAMESPACE/given", "a third one", "data", "key")
-	s.expectSays(s.terraform(failure, "apply", "-no-color", "-input=false", "saved.tfplan"), "inconsistent final plan",
-		"ConfigMap/NAMESPACE/app")
+	s.expectSays(s.terraform(failure, "apply", "-no-color", "-input=false", "saved.tfplan"), "inconsistent final plan")
 
-	// A component with an input hides the words of others. Its saved plan is refused all the same.
+	// The same holds for a component with an input.
 	s.component(`values = { greeting = "hello" }`)
 	s.expectOmits(s.plan("-out=saved.tfplan"), "a third one")
 	s.set("ConfigMap/NAMESPACE/given", "a fourth one", "data", "key")

@@ -2,9 +2,12 @@ package engine_test
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -19,19 +22,24 @@ func TestLengthDoesNotChangeWhatIsHidden(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			manifests := func(replicas, password string) string {
-				return strings.ReplaceAll(withLongFile("replicas: "+replicas+"\n"+c.line)+c.beside, "PASSWORD", password)
+			s := newRig(t).story("c", "")
+			// The words of inline files are not public.
+			write := func(replicas, password string) {
+				manifests := strings.ReplaceAll(withLongFile("replicas: "+replicas+"\n"+c.line)+c.beside, "PASSWORD", password)
+				folder := t.TempDir()
+				s.must(os.WriteFile(filepath.Join(folder, "all.yaml"), []byte(manifests), 0o600))
+				s.component.Source = source.Directory{Path: folder}
 			}
-			s := newRig(t).story("c", manifests("1", "hunter2-Zq9x"))
+			write("1", "hunter2-Zq9x")
 			s.component.Hidden.Inputs = func() []redact.Input { return nil }
 			s.mustApply()
 			s.refresh()
 			s.wantOmits(fmt.Sprint(s.prior.Private), "hunter2")
 
-			s.write(manifests("2", "hunter2-Zq9x"))
+			write("2", "hunter2-Zq9x")
 			s.compare(s.place("ConfigMap/NAMESPACE/long\n  .data.file:\n    - replicas: 1\n    + replicas: 2\n"), s.unrefreshedDetails())
 
-			s.write(manifests("2", "hunter3-Hv3m"))
+			write("2", "hunter3-Hv3m")
 			details := s.unrefreshedDetails()
 			s.wantSays(details, "+ replicas: 2", "changes, but the text is hidden")
 			s.wantOmits(details, "hunter", "Masked")

@@ -97,7 +97,7 @@ func TestAGuessTakesWordsAway(t *testing.T) {
 
 	for text, want := range map[string]string{
 		"level: info\nlogin: as open-sesame": "level: info\nlogin: (hidden text)",
-		"login=YWRtaW46b3Blbi1zZXNhbWU=":     "login=(hidden text)",
+		"login=YWRtaW46b3Blbi1zZXNhbWU=":     "(hidden text)",
 		"login as info-door":                 "login as (from values.password)",
 		"login as INFO-DOOR":                 "(from values.password)",
 		"open door":                          "open door",

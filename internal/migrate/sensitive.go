@@ -29,9 +29,15 @@ func (c *conversion) noteSensitiveVariables() {
 
 	seen := map[string]bool{}
 	for _, a := range arguments {
+		// Each item of a release's values is a document, such as the result of templatefile.
+		var marksDocument string
+		if a.Name == "values" {
+			marksDocument = "Terraform also marks its whole document, so plans and reports hide most other values in it. "
+		}
+
 		for _, name := range c.module.sensitiveVariablesIn(a.Expr, seen) {
 			c.note(a.NameRange, "var.%s is sensitive, but a component's plan can print it in an image, a host, a name or an error. "+
-				"To mask it, pass it in sensitive_values or set_sensitive.", name)
+				"%sPass it in sensitive_values or set_sensitive instead.", name, marksDocument)
 		}
 	}
 }

@@ -20,6 +20,7 @@ locals {
 	note := regexp.MustCompile(`helm_release\.web: var\.(\w+) is sensitive, but a component's plan can print it`)
 	for name, test := range map[string]struct{ given, want string }{
 		"values have it":            {`values = [yamlencode({ a = var.license })]`, "license"},
+		"values render it":          {`values = [templatefile("a.tpl", { a = var.token })]`, "token"},
 		"set has a part of it":      {`set = [{ name = "a", value = var.license.key }]`, "license"},
 		"set_list has two":          {`set_list = [{ name = "a", value = [var.license, var.token] }]`, "license token"},
 		"a block has it":            {"set {\nname = \"a\"\nvalue = var.token\n}", "token"},
@@ -38,6 +39,9 @@ locals {
 			var named []string
 			for _, match := range note.FindAllStringSubmatch(notes, -1) {
 				named = append(named, match[1])
+			}
+			if strings.Contains(notes, "marks its whole document") != (test.want != "" && strings.HasPrefix(test.given, "values")) {
+				t.Errorf("only a document in values hides other values, but the notes are:\n%s", notes)
 			}
 			if strings.Join(named, " ") != test.want || !strings.Contains(after["main.tf"], `resource "component"`) {
 				t.Errorf("want a component, and notes for %q, got:\n%s%s", test.want, after["main.tf"], notes)

@@ -79,7 +79,7 @@ func TestConcerns(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string
-			for _, concern := range complete(t, test.change, test.privacy).Concerns(Generated{}) {
+			for _, concern := range complete(t, test.change, test.privacy).Concerns() {
 				got = append(got, concern.Text)
 			}
 			if diff := cmp.Diff(test.want, strings.Join(got, "; ")); diff != "" {

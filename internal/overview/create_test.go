@@ -137,10 +137,4 @@ func TestAnInstallJobThatMayBeAdoptedSaysSo(t *testing.T) {
 	if got := strings.Join(Of(complete(t, c, diff.Privacy{}), nil), "\n"); !strings.HasSuffix(got, "Job migrate, unless already run") {
 		t.Error(got)
 	}
-
-	var read Change
-	read.ReadDetails(c.Hooks[0].String())
-	if diff := cmp.Diff(c.Hooks, read.Hooks); diff != "" {
-		t.Error(diff)
-	}
 }

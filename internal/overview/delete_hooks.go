@@ -2,7 +2,6 @@ package overview
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -13,15 +12,8 @@ type DeleteHooks struct{ Added, Changed, Removed []string }
 
 const deleteHooksTitle = "Delete hooks: "
 
-var deleteHooksLine = regexp.MustCompile(`(?m)^` + deleteHooksTitle + `.+$`)
-
 // deleteHookLines returns a line such as "Delete hooks: changed Job cleanup; 1 new", or none.
 func (c Change) deleteHookLines() []string {
-	if c.SavedOverview != "" {
-		// component-report quotes the provider's overview, because the objects of a saved plan lack these hooks.
-		return deleteHooksLine.FindAllString(wrappedLine.ReplaceAllString(c.SavedOverview, ""), -1)
-	}
-
 	distinct := func(keys []string) []string { return slices.Compact(slices.Sorted(slices.Values(keys))) }
 	var parts []string
 	add := func(verb string, keys []string) {

@@ -1,7 +1,6 @@
 package overview
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -17,10 +16,5 @@ func TestTheOverviewNamesChangedDeleteHooks(t *testing.T) {
 	want := []string{Title, "Delete hooks: changed Job backup, cleanup; removed Secret access; 1 new"}
 	if diff := cmp.Diff(want, Of(c, nil)); diff != "" {
 		t.Error(diff)
-	}
-
-	saved := Change{Before: texts{}, SavedOverview: strings.Join(want, "\n") + "\n"}
-	if diff := cmp.Diff(want, Of(saved, nil)); diff != "" {
-		t.Errorf("from a saved plan: %s", diff)
 	}
 }

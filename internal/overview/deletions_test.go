@@ -33,7 +33,7 @@ func TestDeletionsBeginWithDataAndWorkloads(t *testing.T) {
 
 func TestTheConcernAboutDeletionsNamesAWorkload(t *testing.T) {
 	c := complete(t, Change{Deleted: []string{"ConfigMap/shop/a", web}}, diff.Privacy{})
-	if diff := cmp.Diff([]Concern{{RiskDeletion, "deletes Deployment web and 1 more"}}, c.Concerns(Generated{})); diff != "" {
+	if diff := cmp.Diff([]Concern{{RiskDeletion, "deletes Deployment web and 1 more"}}, c.Concerns()); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -10,16 +10,15 @@
 // says "created if missing" for a namespace that the component begins to use, but does not contain. It leaves
 // out "default" and the other namespaces of every cluster, and those in which it adopts a built-in object.
 //
-// It describes a new object with generated values by its other fields. "component-report" cannot, because
-// "objects" does not contain such an object yet.
+// It describes a new object with generated values by its other fields.
 //
 // # Map
 //
 // Begin with change.go, which is the input, and overview.go, which assembles the lines.
 //
-//   - How are "changes" and "details" spelled and read back? entry.go, actions.go, details.go, repeats.go.
+//   - How are "changes" and "details" spelled? entry.go, actions.go, details.go, repeats.go.
 //   - Which objects leave, and in which order do the others change? deletions.go, order.go.
-//   - Which data and which manual edits are lost? lost_data.go, removed_edits.go.
+//   - Which manual edits are lost? removed_edits.go.
 //   - Which fields change? changed_objects.go, changed_fields.go, field_line.go, labels.go.
 //   - Which images change? images.go, image_lines.go, mentioned_images.go.
 //   - Which workloads have downtime? downtime.go, plan/preview/unmasked.go, diff/pod_identity.go.
@@ -30,5 +29,5 @@
 //     types.go.
 //   - What most needs a look? concerns.go. The report sorts by it in report/components.go, and quotes it in
 //     report/markdown.go and report/text.go.
-//   - Which fields repeat a secret? secret_fields.go.
+//   - What does the report get from the provider? facts.go, fields.go.
 package overview

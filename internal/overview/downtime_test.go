@@ -101,7 +101,7 @@ func TestTheDowntimeOfManyWorkloadsFitsAScreen(t *testing.T) {
 		{RiskDowntime, "downtime: possibly Deployment web"},
 		{RiskNone, "background-worker-00 1 -> 2 and 31 more"},
 	}
-	if diff := cmp.Diff(concerns, c.Concerns(Generated{})); diff != "" {
+	if diff := cmp.Diff(concerns, c.Concerns()); diff != "" {
 		t.Error(diff)
 	}
 }

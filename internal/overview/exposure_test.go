@@ -81,7 +81,7 @@ func TestExposureInTheOverview(t *testing.T) {
 
 func TestTheReportLearnsOfASecretHostThatIsDeleted(t *testing.T) {
 	c := complete(t, update(route, "{spec: {hostnames: [pw1]}}", ""), diff.Privacy{})
-	if diff := cmp.Diff([]string{route + ": had a secret at /spec/hostnames/0"}, c.SecretLines(isPassword)); diff != "" {
+	if diff := cmp.Diff(map[string][]string{route: {"/spec/hostnames/0"}}, c.PointersTo(c.Before, isPassword)); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -2,6 +2,7 @@ package overview
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -134,3 +135,6 @@ func TestAFullOverviewNamesTheTopicsOfARestart(t *testing.T) {
 		t.Errorf("got:\n%s", text)
 	}
 }
+
+// wrappedLine matches the break that continues a long line.
+var wrappedLine = regexp.MustCompile(`\n +` + continuation)

@@ -45,7 +45,7 @@ func TestWorkloadsWithTheSameImages(t *testing.T) {
 			if difference := cmp.Diff(append([]string{Title, "Images:"}, test.want...), Of(c, nil)); difference != "" {
 				t.Error(difference)
 			}
-			if got := c.Concerns(Generated{}); len(got) != 1 || got[0].Text != test.concern {
+			if got := c.Concerns(); len(got) != 1 || got[0].Text != test.concern {
 				t.Errorf("got %v, want %q", got, test.concern)
 			}
 		})

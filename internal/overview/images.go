@@ -254,3 +254,24 @@ func describeImageChange(before, after string) string {
 	to := cmp.Or(is.version(sameTag), "(no tag)")
 	return was.repository + " " + from + " -> " + to
 }
+
+// ImageSpellings returns the forms in which an overview prints the images among some texts, alone or as a change.
+func ImageSpellings(texts []string) (spellings []string) {
+	var images []string
+	for _, text := range texts {
+		images = slices.Concat(images, imageForm.FindAllString(text, 1), imagesIn("", text))
+	}
+
+	for _, image := range images {
+		r := referenceOf(image)
+		// A host with a port has the same form, but the port is no secret.
+		if strings.Trim(r.tag, "0123456789") != "" || r.tag == "" {
+			spellings = append(spellings, r.version(false))
+		}
+		spellings = append(spellings, r.repository, r.String())
+		for _, other := range images {
+			spellings = append(spellings, describeImageChange(image, other))
+		}
+	}
+	return spellings
+}

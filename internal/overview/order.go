@@ -3,7 +3,6 @@ package overview
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -57,16 +56,4 @@ func (w Write) rank() int {
 		return 1
 	}
 	return 2
-}
-
-var orderLines = regexp.MustCompile(`(?m)^` + orderTitle + `\s+(.+(?:\n  .+)*)`)
-
-// ReadOrder returns the order that an overview shows. The objects of a saved plan do not tell it, because they
-// lack the objects that the component only waits for, and those with generated values.
-func ReadOrder(overview string) Order {
-	match := orderLines.FindStringSubmatch(wrappedLine.ReplaceAllString(overview, ""))
-	if match == nil {
-		return nil
-	}
-	return strings.Split(match[1], "\n  ")
 }

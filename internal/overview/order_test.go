@@ -19,11 +19,6 @@ func TestOrder(t *testing.T) {
 	if diff := cmp.Diff(want, order); diff != "" {
 		t.Error(diff)
 	}
-	for _, shown := range []Order{nil, order[:1], order} {
-		if diff := cmp.Diff(shown, ReadOrder(strings.Join(Of(c, shown), "\n")+"\n")); diff != "" {
-			t.Error(diff)
-		}
-	}
 }
 
 func TestAllPartsTogetherKeepTheLimit(t *testing.T) {

@@ -81,7 +81,7 @@ func TestPrivilegesOfNewObjects(t *testing.T) {
 		t.Error(diff)
 	}
 	concerns := []Concern{{RiskRights, "new privileges: CronJob scan: hostPID and 2 more"}}
-	if diff := cmp.Diff(concerns, c.Concerns(Generated{})); diff != "" {
+	if diff := cmp.Diff(concerns, c.Concerns()); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -60,7 +60,7 @@ func WithoutRepeats(lines []string) []string {
 			first[text] = p
 		}
 
-		// WithRepeats could not follow a reference that is wrapped.
+		// A reference that is wrapped is hard to follow.
 		if reference := p.referenceTo(earlier); isRepeat && len(reference) <= LineLimit {
 			shortened = append(shortened, reference)
 		} else {
@@ -77,30 +77,4 @@ func (p passage) referenceTo(earlier passage) string {
 		line += atPath + earlier.path
 	}
 	return line
-}
-
-// WithRepeats reverses [WithoutRepeats] for the text of "details": each field gets its own diff back.
-func WithRepeats(details string) string {
-	if !strings.Contains(details, asShownFor) {
-		return details
-	}
-
-	var lines []string
-	blocks := map[string][]string{}
-	for _, p := range passagesOf(strings.Split(details, "\n")) {
-		if p.path != "" {
-			blocks[p.object+atPath+p.path] = p.block
-		}
-
-		indentedPath, target, _ := strings.Cut(p.line, asShownFor)
-		path, isIndented := strings.CutPrefix(indentedPath, "  ")
-		for _, place := range []string{target, target + atPath + path} {
-			if block, found := blocks[place]; found && isIndented && strings.HasPrefix(path, ".") {
-				p.line = indentedPath + ":"
-				p.block = block
-			}
-		}
-		lines = append(append(lines, p.line), p.block...)
-	}
-	return strings.Join(lines, "\n")
 }

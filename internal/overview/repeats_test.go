@@ -42,20 +42,6 @@ func TestARepeatedDiffIsPrintedOnce(t *testing.T) {
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Error(diff)
 			}
-			if diff := cmp.Diff(test.details, WithRepeats(got)); diff != "" {
-				t.Errorf("read back: %s", diff)
-			}
 		})
-	}
-}
-
-func TestARepeatedSchemaIsReadForEachCRD(t *testing.T) {
-	const path = "  .spec.versions[v1].schema"
-	var c Change
-	c.ReadDetails(widgets + "\n" + path + ":\n    removed: .spec.a,\n        … .spec.b\n" +
-		widgets + "2\n" + path + ": as shown for " + widgets + "\n")
-
-	if diff := cmp.Diff([]string{"removed: .spec.a, .spec.b"}, c.Schemas[widgets+"2"]["v1"].Brief()); diff != "" {
-		t.Error(diff)
 	}
 }

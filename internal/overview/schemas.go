@@ -20,30 +20,22 @@ type Schema struct {
 	Added int
 }
 
-// schemaTitles are the titles of the lists of a schema, in the order of [Schema.lists].
-var schemaTitles = []string{"removed", "stricter", "new default"}
-
-// addedTitle begins the line that counts the new fields.
-const addedTitle = "added"
-
-// lists returns the fields of s that hold paths, in the order of schemaTitles.
-func (s *Schema) lists() []*[]string {
-	return []*[]string{&s.Removed, &s.Stricter, &s.Defaults}
-}
-
 // SameFields describes a change of a schema that has no lines, such as one of descriptions.
 const SameFields = "no field is added, removed or stricter, and none gets a default"
 
 // Brief returns a line for each kind of change, and at least one.
 func (s Schema) Brief() []string {
 	var lines []string
-	for i, fields := range s.lists() {
-		if len(*fields) > 0 {
-			lines = append(lines, schemaTitles[i]+": "+strings.Join(*fields, ", "))
+	add := func(title string, fields []string) {
+		if len(fields) > 0 {
+			lines = append(lines, title+strings.Join(fields, ", "))
 		}
 	}
+	add("removed: ", s.Removed)
+	add("stricter: ", s.Stricter)
+	add("new default: ", s.Defaults)
 	if s.Added > 0 {
-		lines = append(lines, addedTitle+": "+phrase.Counted(s.Added, "field", "fields"))
+		lines = append(lines, "added: "+phrase.Counted(s.Added, "field", "fields"))
 	}
 	if len(lines) == 0 {
 		return []string{SameFields}

@@ -16,10 +16,4 @@ func TestThePVCsOfAStatefulSetAreLeftInTheCluster(t *testing.T) {
 	if diff := cmp.Diff(want, planned.stayingLines()); diff != "" {
 		t.Error(diff)
 	}
-
-	// A saved plan has these PVCs only in its overview.
-	saved := Change{Namespace: "shop", Staying: planned.Staying, SavedOverview: "Overview:\n" + want[0] + "\nNew: Service db\n"}
-	if diff := cmp.Diff(want, saved.stayingLines()); diff != "" {
-		t.Error(diff)
-	}
 }

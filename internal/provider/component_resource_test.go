@@ -53,7 +53,7 @@ func TestAccComponentResource(t *testing.T) {
 			ImportState:       true,
 			ImportStateVerify: true,
 			// It describes the plan of the last update, which the cluster does not store.
-			ImportStateVerifyIgnore: []string{"details", "what_changes"},
+			ImportStateVerifyIgnore: []string{"details", "report_data", "what_changes"},
 		},
 		// The step fails unless the plan only imports.
 		resource.TestStep{ResourceName: web, ImportState: true, ImportStateKind: resource.ImportBlockWithID},

@@ -19,7 +19,7 @@
 //
 //   - What is printed of a field? free_text.go, inputs.go, origin.go, vocabulary.go, diff/free_fields.go.
 //   - What is stored of a long text? stand_ins.go.
-//   - What differs in the report? without_source.go, report/free_text.go.
+//   - What differs in the report? without_source.go, report/privacy.go.
 //   - Which inputs and hashes does a message hide? quotes.go, hashed_names.go.
 //   - What looks like a secret in a Secret? secret_data.go, words.go.
 //   - What looks like a password in any text? passwords.go, setting_value.go, random_words.go,

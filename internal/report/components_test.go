@@ -77,7 +77,7 @@ func TestTheRiskiestComponentsComeFirst(t *testing.T) {
 func TestALimitedReportKeepsTheTable(t *testing.T) {
 	r := &Report{}
 	for i := range 30 {
-		c := concerning(changed(fmt.Sprint("c", i), "update", Object{ID: "A/a", Action: "update"}), overview.RiskUnserved, fmt.Sprint("lost-", i))
+		c := concerning(changed(fmt.Sprint("c", i), "update", Object{ID: fmt.Sprint("A/a", i), Action: "update"}), overview.RiskUnserved, fmt.Sprint("lost-", i))
 		r.Components = append(r.Components, concerning(c, overview.RiskRights, strings.Repeat("right ", 10)+fmt.Sprint(i)))
 		r.Messages = append(r.Messages, Message{Severity: "warning", Summary: strings.Repeat("title ", 20), Detail: fmt.Sprint("The last claim. ", i)})
 	}
@@ -116,7 +116,7 @@ func TestARowHasVersionsAndPods(t *testing.T) {
 func TestAHookThatRunsAgainIsNotRecreated(t *testing.T) {
 	objects := texts{"ServiceAccount/shop/migrate": "{}", "Service/shop/web": "{}"}
 	after := state(texts{"ServiceAccount/shop/migrate": "recreated (2)", "Service/shop/web": "recreated (2)"}, objects)
-	after["details"] = "pre-upgrade hook: ServiceAccount/shop/migrate\n"
+	after["report_data"] = reportData(overview.ObjectFacts{Hooks: []overview.Hook{{Event: "pre-upgrade", Key: "ServiceAccount/shop/migrate"}}})
 	c := planOf(t, []string{"update"}, map[string]any{"before": state(texts{}, objects), "after": after}).Components[0]
 	if diff := cmp.Diff("recreate Service/shop/web\nrun again ServiceAccount/shop/migrate", described(c)); diff != "" {
 		t.Error(diff)

@@ -2,31 +2,28 @@
 // a component, the changed fields, and the warnings of Terraform.
 //
 // [Read] turns the JSON of a plan into a [Report]. [Report.Markdown], [Report.HTML] and [Report.Text]
-// print it. It only prints the versions of components, and what their attributes "changes", "details" and
-// "objects" say, without values that the plan marks as sensitive.
-// It never prints variables, outputs or attributes of other resources.
+// print it. It never prints variables, outputs or attributes of other resources.
+//
+// # What the report reads
+//
+// It reads data, and never the texts "details" and "what_changes". The attributes "objects" and "changes" have the
+// objects. "report_data" has what only the provider knows: the overview, which objects stay, and the lines that
+// the plan prints of each field (facts.go). If an entry of it is unknown, the report does with the objects alone.
+// Terraform's log has warnings only as text, so their titles are matched (threats.go, warnings.go).
 //
 // # When values are hidden
 //
-// If Terraform marks an ordinary argument, such as "values", as sensitive, free text shows only the words of "details"
-// and of the inputs without a mark (free_text.go). The same holds for the existing objects after a failed or suspended
-// apply.
+// The report prints what the plan prints, and Terraform's marks decide what it adds (privacy.go, fields.go):
 //
-// "details" names the fields that repeat a value of a Secret, in lines such as "ConfigMap/shop/web: gets a
-// secret at /data/url". If "details" is unknown, the report prints no values of a component with Secrets. In
-// a replacement, it prints none of the existing objects.
+//   - Without a marked ordinary argument, it shows all values but those that repeat a secret.
+//   - With one, it quotes the provider's lines, and adds the inputs without a mark that they name (named_inputs.go). The
+//     same holds for the existing objects after a failed or suspended apply, and in the takeover of a Helm release.
 //
-// For strings above 8 KiB, a saved plan has only digests. The report quotes the lines of "details", which refer to
-// inputs instead of showing them. It adds the changed values of one line among these (named_inputs.go). It quotes nothing
-// if Terraform marks an ordinary argument.
+// It masks two things that the provider cannot know to be secret, wherever they stand (secrets.go). These are an input
+// with its own mark, and a value under a key such as "password". A mark on a whole document does not count (documents.go).
 //
-// The report prints no values of fields during the takeover of a Helm release. Neither does it if a provider
-// block sets "plan_details" to "fields", or to anything but a literal.
+// # Several components
 //
-// # What the report quotes
-//
-// The report quotes the overview only if it has nothing to hide. Only the plan's JSON says which values
-// Terraform treats as sensitive, so the report can also build the overview itself (overview.go). From
-// "details", it reads what stays, the hooks, the changes of schemas and long texts, and which fields repeat a
-// secret. It always quotes the order, the downtime and the delete hooks.
+// The table has a row for each component, the riskiest first (components.go). Below it, components that change the same
+// objects share a section (shared.go).
 package report

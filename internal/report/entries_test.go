@@ -20,13 +20,9 @@ func chartAt(level string, entries texts) map[string]any {
 	}
 }
 
-// providerMarks returns the marks that the provider's schema gives every plan, and those of further attributes.
-func providerMarks(attributes ...string) map[string]any {
-	marks := map[string]any{"changes": true, "objects": true}
-	for _, name := range attributes {
-		marks[name] = true
-	}
-	return marks
+// providerMarks returns the marks that the provider's schema gives every plan.
+func providerMarks() map[string]any {
+	return map[string]any{"changes": true, "objects": true, "report_data": true}
 }
 
 // Only the apply number in its entry tells that a hook runs once more.
@@ -53,55 +49,6 @@ func TestMarkedEntriesAreNoSecrets(t *testing.T) {
 	if text := r.Text(); !strings.Contains(text, "It ran again (2) before.") {
 		t.Errorf("the report hides an entry in a warning:\n%s", text)
 	}
-}
-
-func TestMarkedEntriesDoNotHideLongTexts(t *testing.T) {
-	var change resourceChange
-	change.Change.After = []byte(`{"changes": {"ConfigMap/shop/web": "created (1)"}, "values": {"licence": "Qx7-plum-river"}}`)
-
-	change.Change.AfterSensitive = providerMarks()
-	if !change.mayQuoteDetails() {
-		t.Error("the provider's own marks keep the report from quoting details")
-	}
-	change.Change.AfterSensitive = providerMarks("values")
-	if change.mayQuoteDetails() {
-		t.Error("the report quotes details beside a secret that the provider has not known")
-	}
-}
-
-// With a secret in an object, the report builds the overview itself, and takes only the counts from the provider's.
-func TestABuiltOverviewHasTheCountsOfThePlan(t *testing.T) {
-	const secret = "Qx7-plum-river"
-	at := func(level, image string, entries texts) map[string]any {
-		return map[string]any{
-			"namespace": "shop",
-			"changes":   entries,
-			"values":    texts{"level": level},
-			"objects": texts{
-				"ConfigMap/shop/web": `{"data":{"level":"` + level + `"}}`,
-				"Pod/shop/web":       `{"spec":{"containers":[{"name":"web","image":"` + image + `"}]}}`,
-			},
-		}
-	}
-	before := at("info", "example/web:1", texts{"ConfigMap/shop/web": "created (1)", "Pod/shop/web": "created (1)"})
-	after := at(secret, "example/web:2", texts{"ConfigMap/shop/web": "updated (2): .data.level", "Pod/shop/web": "updated (2)"})
-	after["what_changes"] = "Overview: 2 to update\nChanged: ConfigMap web: level info -> " + secret + "\n"
-	marks := providerMarks()
-	marks["values"] = map[string]any{"level": true}
-
-	r := planOf(t, []string{"update"}, map[string]any{
-		"before":           before,
-		"after":            after,
-		"before_sensitive": providerMarks(),
-		"after_sensitive":  marks,
-	})
-
-	for _, text := range []string{r.Text(), r.Markdown(CommentLimit), page(t, r)} {
-		if strings.Contains(text, "plum-river") {
-			t.Errorf("the report prints the secret:\n%s", text)
-		}
-	}
-	expectInOrder(t, r.Markdown(CommentLimit), "Overview: 2 to update", "example/web:2")
 }
 
 func TestAPlanWithoutEntriesIsRefused(t *testing.T) {
@@ -134,5 +81,15 @@ func TestAPlanWithoutEntriesIsRefused(t *testing.T) {
 				t.Errorf("got the error %v", err)
 			}
 		})
+	}
+}
+
+func TestAPlanOfAnotherVersionIsRefused(t *testing.T) {
+	for _, after := range []string{`{"what_changes": "Overview:"}`, `{"report_data": {"overview": "[]"}}`} {
+		_, err := Read(strings.NewReader(`{"format_version": "1.2", "resource_changes": [{"mode": "managed", "type": "component",
+			"change": {"actions": ["create"], "after": ` + after + `}}]}`))
+		if err == nil || !strings.Contains(err.Error(), "Use the same version") {
+			t.Errorf("%s: got the error %v", after, err)
+		}
 	}
 }

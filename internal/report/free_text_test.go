@@ -5,17 +5,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
+// These plans have no facts, as when a variable is known only at apply.
 func TestFreeTextBesideAMarkedInput(t *testing.T) {
 	// k9Xv2mQp is what a template has made of the secret. No search finds it.
 	const mixed = `"a":"k9Xv2mQp","b":"harmless","c":"--serve","d":"unprinted"`
 	const values, mark = "values: {a: Zq81xLw7, b: harmless}", "values: {a: true}"
-	const details = `, details: 'A/a: .data.c: (none) -> "--serve"'`
 	for name, test := range map[string]struct{ data, inputs, marks, shown, lacks string }{
-		"without a mark":    {mixed, values + details, "", "k9Xv2mQp harmless --serve unprinted", ""},
-		"with a mark":       {mixed, values + details, mark, "harmless --serve (hidden", "k9Xv2mQp unprinted"},
+		"without a mark":    {mixed, values, "", "k9Xv2mQp harmless --serve unprinted", ""},
+		"with a mark":       {mixed, values, mark, "harmless (hidden", "k9Xv2mQp unprinted"},
 		"an unset argument": {mixed, values, "set: true", "k9Xv2mQp unprinted", ""},
 		"a marked address of the source": {
 			mixed, "source: {git: {url: Zq81xLw7}}", "source: {git: {url: true}}", "k9Xv2mQp unprinted", "",
@@ -33,11 +34,10 @@ func TestFreeTextBesideAMarkedInput(t *testing.T) {
 		},
 		"an input inside a secret": {`"a":"k9Xv=harmless 2mQp"`, values, mark, "", "k9Xv harmless 2mQp"},
 		"a secret before an input": {`"a":"k9Xv2mQp harmless"`, values, mark, "harmless", "k9Xv2mQp"},
-		"a host that details print": {
-			`"a":"VAULT-PLUM.EXAMPLE"`, "values: {a: vault-plum.example}, details: 'A/a: .host: vault-plum.example'", mark, "", "PLUM",
+		"a host in upper case": {
+			`"a":"VAULT-PLUM.EXAMPLE"`, "values: {a: vault-plum.example}", mark, "", "PLUM",
 		},
-		"sensitive details": {mixed, values + details, mark + ", details: true", "harmless", "--serve"},
-		"a key":             {`"k9Xv2mQp":"harmless","app.conf":"harmless"`, values, mark, "app.conf key)", "k9Xv2mQp"},
+		"a key": {`"k9Xv2mQp":"harmless","app.conf":"harmless"`, values, mark, "app.conf key)", "k9Xv2mQp"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := reportOf(t, `"data":{`+test.data+"}", test.inputs, test.marks, "", false)
@@ -116,38 +116,6 @@ func TestAMarkRevealsNoPassword(t *testing.T) {
 	}
 }
 
-// Only the provider knows the objects with generated values, so its overview is the better one.
-func TestHiddenFreeTextKeepsTheProvidersOverview(t *testing.T) {
-	want := []string{"Overview: 2 to update", "Images: Deployment web: app 1 -> 2"}
-	r := updateOf(t, `"a":"former"`, `"a":"unprinted"`, func(change, _, after map[string]any) {
-		after["what_changes"] = strings.Join(want, "\n")
-		change["after_sensitive"] = map[string]any{"values": true}
-	})
-	if diff := cmp.Diff(want, r.Components[0].Overview); diff != "" {
-		t.Error(diff)
-	}
-}
-
-func TestCausesOfHiddenChangesAreQuoted(t *testing.T) {
-	const long, other = `"a":"(9.0 KiB, sha256:0123456789abcdef)"`, `"a":"(9.0 KiB, sha256:fedcba9876543210)"`
-	const file = `"a":"password: Zq81xLw7\nlevel: info\n"`
-	const cause = `"level: …" changes with values.level`
-	for name, test := range map[string]struct{ was, is, details string }{
-		"the only line":        {long, other, "ConfigMap/shop/web: .data.a: " + cause},
-		"one of several":       {long, other, "A/a\n  .data.a: changes with values.b\nConfigMap/shop/web\n  .data.a: " + cause + "\n  .x: 1 -> 2"},
-		"a line of a diff":     {long, other, "ConfigMap/shop/web\n  .data.a:\n    ~ " + cause},
-		"a file with a secret": {file, strings.Replace(file, "info", "debug", 1), "ConfigMap/shop/web: .data.a: " + cause},
-	} {
-		r := updateOf(t, test.was, test.is, func(_, _, after map[string]any) {
-			after["values"] = texts{"password": "Zq81xLw7"}
-			after["details"] = test.details + "\n"
-		})
-		if diff := cmp.Diff("update ConfigMap/shop/web\n.data.a ~"+cause, described(r.Components[0])); diff != "" {
-			t.Errorf("%s: %s", name, diff)
-		}
-	}
-}
-
 func TestReportHasNoHashOfASecret(t *testing.T) {
 	const former, current = "login-4896dffgh7", "login-5f7b9ck2mt"
 	const web, edited = "Deployment.apps/shop/web", "Secret/shop/token-gh7mt2k9c5"
@@ -160,8 +128,12 @@ func TestReportHasNoHashOfASecret(t *testing.T) {
 		return state(texts{"Secret/shop/" + name: "created (1)", edited: entry, web: entry}, objects)
 	}
 	after := at(current, "updated (2)")
-	after["details"] = "Secret/shop/login-*: leaves the component, but stays in the cluster\n" +
-		"Secret/shop/token-*: .metadata.labels.debug: (added by kubectl-label) -> (removed)\n"
+	after["report_data"] = reportData(overview.ObjectFacts{
+		Staying:      []string{"Secret/shop/" + former},
+		RemovedEdits: map[string][]overview.RemovedEdit{edited: {{Path: ".metadata.labels.debug", By: "kubectl-label"}}},
+	}, overview.FieldFacts{Fields: map[string][]overview.Field{
+		web: {{Path: ".spec.secretName", Lines: []diff.Line{{Sign: "+", Text: `"login-*"`}}}},
+	}})
 
 	for _, marks := range []map[string]any{{}, {"values": true}} {
 		r := planOf(t, []string{"update"}, map[string]any{"before": at(former, "created (1)"), "after": after, "after_sensitive": marks})

@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // hostile are texts that try to end the code they are in, to call people, and to run commands of
@@ -90,15 +91,18 @@ func hostileReport(h string) *Report {
 			Resource: Resource{Address: h, Action: "update"},
 			Overview: []string{phrase.Visible(h)}, Labels: phrase.Visible(h),
 			Version: h, Concerns: []overview.Concern{{Risk: overview.RiskData, Text: h}, {Risk: overview.RiskRights, Text: h}},
-			Objects: []Object{{ID: h, Action: "update", Summary: h, Fields: append(
-				fieldsOf(compareObjects(`{"a":""}`, "{\"a\":"+encodedForTest(h)+"}", diff.Privacy{}), diff.Privacy{}),
-				Field{Path: h, Lines: lineDiff(diff.Change{Before: "x\n", After: h + "\n" + h})})}},
+			Objects: []Object{{ID: h, Action: "update", Summary: h, Fields: []Field{
+				{Path: ".a", Lines: linesOf("", h)}, {Path: h, Lines: linesOf("x\n", h+"\n"+h)},
+			}}},
 		}, {Resource: Resource{Address: h, Action: "update"}, Note: "No object changes."}},
 	}
 }
 
-func encodedForTest(text string) string {
-	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\r", `\r`).Replace(text) + `"`
+// linesOf returns the diff of two texts, as a report has it.
+func linesOf(before, after string) []diff.Line {
+	o := Object{Fields: []Field{{Lines: overview.LinesOf(diff.Change{Before: before, After: after})}}}
+	o.redactNames(redact.New())
+	return o.Fields[0].Lines
 }
 
 // expectNoMention fails if a text that is not code calls people.

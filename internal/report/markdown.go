@@ -54,13 +54,15 @@ const (
 // leaves out details first, and says so.
 func (r *Report) Markdown(limit int) string {
 	head := fmt.Sprintf("## %s\n\n%s\n\n", escapeProse(cmp.Or(r.Title, "Terraform plan")), r.Headline())
-	sections := r.Sections()
 	blocks := []*block{
 		messageBlock("❌", kindError, r.Errors()),
-		componentTable(sections),
+		componentTable(r.Sections()),
 		messageBlock(warningSign, kindMessage, r.Warnings()),
 	}
-	for _, s := range sections {
+	if advice := r.Advice(); advice != "" {
+		blocks = append(blocks, &block{parts: []*part{{text: strings.ReplaceAll(escapeProse(advice), "sensitive&#95;values", "sensitive_values") + "\n\n", kind: kindMessage}}})
+	}
+	for _, s := range r.SharedSections() {
 		blocks = append(blocks, s.blocks()...)
 	}
 	if r.Deletes() {
@@ -277,9 +279,16 @@ func tableRow(action, name string, cells ...string) string {
 // blocks returns the overview of a component, the table of its objects, their changed fields, and the manifests of
 // adopted objects.
 func (s Section) blocks() []*block {
-	heading := fmt.Sprintf("### %s %s\n\n", escapeProse(capitalised(s.Action)), inlineCode(s.Address))
-	if lead := s.Lead(); lead != "" {
-		heading += lead + "\n\n"
+	var addresses []string
+	for _, address := range s.Addresses {
+		addresses = append(addresses, inlineCode(address))
+	}
+	heading := fmt.Sprintf("### %s %s\n\n", escapeProse(capitalised(s.Action)), strings.Join(addresses, ", "))
+	if note := s.SharingNote(); note != "" {
+		heading += note + "\n\n"
+	}
+	if s.Lead != "" {
+		heading += strings.ReplaceAll(escapeProse(s.Lead), "&#59;", ";") + "\n\n"
 	}
 
 	table := &block{open: "| Action | Object | Details |\n| --- | --- | --- |\n", end: "\n"}
@@ -293,7 +302,7 @@ func (s Section) blocks() []*block {
 	for _, o := range s.Rows() {
 		table.parts = append(table.parts, &part{text: tableRow(o.Action, o.ID, o.remarks()), kind: kindObject})
 		if len(o.Fields) > 0 {
-			text := inlineCode(o.ID) + "\n" + codeBlock("diff", o.diff()) + "\n"
+			text := inlineCode(o.ID) + escapeProse(tagged("", o.Only)) + "\n" + codeBlock("diff", o.diff()) + "\n"
 			list := fields
 			if o.IsAdopted() {
 				// A saved plan lacks the live object, so these fields are the whole manifest, and no changes.
@@ -330,6 +339,9 @@ var signs = map[string]string{
 // remarks returns the column "Details" of an object: its restarts, its drift, and its first changed fields.
 func (o Object) remarks() string {
 	var remarks []string
+	if o.Only != "" {
+		remarks = append(remarks, "**only "+escapeProse(o.Only)+"**")
+	}
 	if o.Restarts != "" {
 		remarks = append(remarks, "**restarts "+escapeProse(o.Restarts)+"**")
 	}
@@ -351,7 +363,7 @@ func (o Object) diff() string {
 	for _, field := range o.Fields {
 		// The short fields of a new object share a list without a path.
 		if field.Path != "" {
-			fmt.Fprintf(&b, "@@ %s @@\n", phrase.Visible(field.Path))
+			b.WriteString(tagged("@@ "+phrase.Visible(field.Path)+" @@", field.Only) + "\n")
 		}
 		for _, line := range field.Lines {
 			b.WriteString(line.Sign + " " + line.Text + "\n")

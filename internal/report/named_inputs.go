@@ -1,62 +1,69 @@
 package report
 
 import (
-	"encoding/json"
-	"fmt"
 	"maps"
-	"regexp"
-	"slices"
-	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// inputName matches how "details" refers to a value, such as values.rules[0].for or set["image.tag"].
-var inputName = regexp.MustCompile(`\b(values|set|post_build\.substitute)(\.[\w-]+|\[\d+\]|\["[^"]*"\])+`)
-
-// changedInputs returns the old and new text of each changed input to which some lines of "details" refer. A report
-// lacks Terraform's own diff, which shows them in a plan. The caller has checked that Terraform marks none of them.
-func (r resourceChange) changedInputs(quoted []diff.Line, privacy diff.Privacy) (lines []diff.Line) {
-	var names []string
-	for _, line := range quoted {
-		names = append(names, inputName.FindAllString(line.Text, -1)...)
+// inputField returns the old and the new text of an input, unless Terraform marks it. A report lacks Terraform's own diff,
+// which shows them in a plan.
+func (r *comparison) inputField(name string) []Field {
+	if r.inputsAfter == nil {
+		// Like Terraform, hide the former value of an argument that becomes sensitive.
+		before := withoutMarked(rawAttributes(r.Change.Before), r.Change.BeforeSensitive)
+		r.inputsBefore = inputsByName(withoutMarked(before, r.Change.AfterSensitive))
+		r.inputsAfter = inputsByName(withoutMarked(rawAttributes(r.Change.After), r.Change.AfterSensitive))
 	}
-	if len(names) == 0 {
+
+	// Several inputs share a name if they are below a key that can be a secret.
+	was := r.inputsBefore[name]
+	is := r.inputsAfter[name]
+	if max(len(was), len(is)) != 1 {
+		r.lacksInput = true
 		return nil
 	}
 
-	slices.Sort(names)
-	before, after := inputsByName(r.Change.Before), inputsByName(r.Change.After)
-	for _, name := range slices.Compact(names) {
-		was, is := before[name], after[name]
-		// Several inputs can share a name. And in a text of several lines, only the provider knows which repeat a Secret.
-		if max(len(was), len(is)) > 1 || strings.Contains(fmt.Sprint(was, is), "\n") {
-			continue
+	covered := func(texts []string) any {
+		if len(texts) == 0 {
+			return nil
 		}
-		for _, c := range compareObjects(asField(was), asField(is), privacy) {
-			for _, line := range lineDiff(c) {
-				lines = append(lines, diff.Line{Sign: line.Sign, Text: name + " = " + line.Text})
-			}
-		}
+		return diff.Privacy{IsSecret: r.isSecret}.Cover(texts[0])
 	}
-	return lines
+	if change, differs := diff.Between(covered(was), covered(is)); differs {
+		return []Field{{Path: name, Lines: overview.LinesOf(change)}}
+	}
+	return []Field{{Path: name, Lines: overview.ContextLines(diff.JSON(diff.Printable(covered(is))))}}
 }
 
-// asField returns an object with a text in it, if there is one. So an input gets the masks of any other field.
-func asField(texts []string) string {
-	data := map[string]string{}
-	for _, text := range texts {
-		data["input"] = text
+// withoutMarked returns a copy of a value with nil in the place of its sensitive parts.
+func withoutMarked(value, marks any) any {
+	if isMarked(marks) {
+		return nil
 	}
-	object, _ := json.Marshal(map[string]map[string]string{"data": data})
-	return string(object)
+
+	switch v := value.(type) {
+	case map[string]any:
+		entries := map[string]any{}
+		for key, item := range v {
+			entries[key] = withoutMarked(item, markOf(marks, key))
+		}
+		return entries
+	case []any:
+		items := make([]any, len(v))
+		for i, item := range v {
+			items[i] = withoutMarked(item, markOfItem(marks, i))
+		}
+		return items
+	}
+	return value
 }
 
-// inputsByName returns the texts of the values and variables in one state.
-func inputsByName(state json.RawMessage) map[string][]string {
-	attributes := rawAttributes(state)
+// inputsByName returns the texts of the values and variables among the attributes of one state.
+func inputsByName(attributes any) map[string][]string {
 	all := map[string][]string{}
 	add := func(argument string, value any) {
 		layer := map[string][]string{}
@@ -66,12 +73,14 @@ func inputsByName(state json.RawMessage) map[string][]string {
 		maps.Copy(all, layer)
 	}
 
-	for _, layer := range valuesLayers(attributes["values"]) {
+	for _, layer := range valuesLayers(jsonvalue.At(attributes, "values")) {
 		add("values", layer)
 	}
-	for _, entry := range jsonvalue.Items(attributes["set"]) {
-		name, _ := jsonvalue.At(entry, "name").(string)
-		add("set"+redact.IndexStep(name), jsonvalue.At(entry, "value"))
+	for _, argument := range []string{"set", "set_list"} {
+		for _, entry := range jsonvalue.Items(jsonvalue.At(attributes, argument)) {
+			name, _ := jsonvalue.At(entry, "name").(string)
+			add(argument+redact.IndexStep(name), jsonvalue.At(entry, "value"))
+		}
 	}
 	add("post_build.substitute", jsonvalue.At(attributes, "post_build", "substitute"))
 	return all

@@ -1,15 +1,17 @@
 package report
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// upgrade returns the report about a new version, with the given details and a marked value.
-func upgrade(t *testing.T, details, secret string) *Report {
+// upgrade returns the report about a new version, with some facts and a marked value. The provider's overview is unknown.
+func upgrade(t *testing.T, facts overview.ObjectFacts, secret string) *Report {
 	t.Helper()
 	const role, widgets = "Role.rbac.authorization.k8s.io/shop/app", "CustomResourceDefinition.apiextensions.k8s.io/widgets.a.io"
 	at := func(version string) map[string]any {
@@ -30,22 +32,24 @@ func upgrade(t *testing.T, details, secret string) *Report {
 			objects["A/gone"], objects["A/stays"] = "{}", "{}"
 		}
 		return map[string]any{
-			"namespace": "shop", "objects": objects, "changes": changes, "artifact": texts{"revision": version}, "details": details, "values": secret,
+			"namespace": "shop", "objects": objects, "changes": changes, "artifact": texts{"revision": version}, "values": secret,
+			"report_data": reportData(facts),
 		}
 	}
 	return planOf(t, []string{"update"}, map[string]any{"before": at("1"), "after": at("2"), "after_sensitive": map[string]any{"values": true}})
 }
 
-const upgradeDetails = `A/stays: leaves the component, but stays in the cluster
-CustomResourceDefinition.apiextensions.k8s.io/widgets.a.io
-  .spec.versions[v1].schema:
-    stricter: .spec.size
-    added: 2 fields
-pre-upgrade hook: Job.batch/shop/migrate
-`
+var upgradeFacts = overview.ObjectFacts{
+	Deleted: []string{"A/gone"},
+	Staying: []string{"A/stays"},
+	Hooks:   []overview.Hook{{Event: "pre-upgrade", Key: "Job.batch/shop/migrate"}},
+	Schemas: map[string]map[string]overview.Schema{
+		"CustomResourceDefinition.apiextensions.k8s.io/widgets.a.io": {"v1": {Stricter: []string{".spec.size"}, Added: 2}},
+	},
+}
 
 func TestAnUpgradeHasAnOverviewAndFoldsLabels(t *testing.T) {
-	r := upgrade(t, upgradeDetails, "hunter2")
+	r := upgrade(t, upgradeFacts, "hunter2")
 	c := r.Components[0]
 	c.Objects = c.Rows()
 	const want = `Overview: version 1 -> 2
@@ -84,17 +88,17 @@ Version labels of 3 objects: chart "1" -> "2"`
 }
 
 func TestAnObjectThatIsAlreadyGoneIsNoDeletion(t *testing.T) {
-	c := upgrade(t, "A/gone: leaves the component, and is already gone\n", "hunter2").Components[0]
+	c := upgrade(t, overview.ObjectFacts{Deleted: []string{"A/stays"}}, "hunter2").Components[0]
 	text := strings.Join(append(c.Overview, described(c)), "\n")
 	if strings.Contains(text, "gone") || !strings.Contains(text, "Deleted: A stays") {
 		t.Errorf("expected only the deletion of A/stays:\n%s", text)
 	}
 }
 
-// The provider cannot know these marks, so "details" has the values.
+// The provider cannot know these marks, so its facts have the values.
 func TestTheOverviewHidesMarkedValues(t *testing.T) {
 	for secret, part := range map[string]string{"example/web:2": "example/web", "pods2": "pods2", ".spec.size": "spec.size"} {
-		r := upgrade(t, upgradeDetails, secret)
+		r := upgrade(t, upgradeFacts, secret)
 		if text := r.Markdown(CommentLimit) + page(t, r); strings.Contains(text, part) || !strings.Contains(text, "Overview:") {
 			t.Errorf("expected an overview without %q:\n%s", part, text)
 		}
@@ -105,10 +109,7 @@ func TestTheOverviewIsThatOfThePlan(t *testing.T) {
 	const (
 		pod     = `{"spec":{"containers":[{"name":"a","image":"example/web:2"}]}}`
 		planned = "Overview: 2 to create\nImages:\n  Pod db: example/db:7 (new)\n  Pod web: example/web:2 (new)"
-		body    = "\nImages:\n  Pod web: %s (new)\nKnown after apply: Pod db"
-		built   = "Overview: 2 to create" + body
-		// Only the provider's text has the counts.
-		uncounted = "Overview:" + body
+		built   = "Overview:\nImages:\n  Pod web: example/web:2 (new)\nKnown after apply: Pod db"
 	)
 	former := state(texts{"Secret/default/a": "created (1)"}, texts{"Secret/default/a": "{}", "Pod/default/web": strings.Replace(pod, ":2", ":1", 1)})
 	for name, test := range map[string]struct {
@@ -117,11 +118,11 @@ func TestTheOverviewIsThatOfThePlan(t *testing.T) {
 	}{
 		"a create":                   {planned: planned, secret: "hunter2", want: planned},
 		"a replacement":              {before: former, planned: planned, secret: "hunter2", want: planned},
-		"the text is unknown":        {secret: "hunter2", want: fmt.Sprintf(uncounted, "example/web:2")},
-		"a replacement without text": {before: former, secret: "hunter2", want: fmt.Sprintf(uncounted, "example/web:2")},
-		"a marked image":             {planned: planned, secret: "example/web:2", want: fmt.Sprintf(built, "(sensitive)")},
+		"the text is unknown":        {secret: "hunter2", want: built},
+		"a replacement without text": {before: former, secret: "hunter2", want: built},
+		"a marked image":             {planned: planned, secret: "example/web:2", want: strings.Replace(planned, "example/web:2", "(sensitive)", 1)},
 		"a marked image in an unknown object": {
-			planned: planned, secret: "example/db:7@sha256:0f", want: fmt.Sprintf(built, "example/web:2"),
+			planned: planned, secret: "example/db:7@sha256:0f", want: strings.Replace(planned, "example/db:7", "(sensitive)", 1),
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -129,10 +130,14 @@ func TestTheOverviewIsThatOfThePlan(t *testing.T) {
 			if test.before != nil {
 				actions = []string{"delete", "create"}
 			}
+			data := reportData()
+			if test.planned != "" {
+				data = reportData(overview.Summary{Lines: textLines(test.planned)})
+			}
 			r := planOf(t, actions, map[string]any{
 				"before": test.before,
 				"after": map[string]any{
-					"namespace": "default", "what_changes": test.planned, "values": test.secret,
+					"namespace": "default", "report_data": data, "values": test.secret,
 					"changes": texts{"Pod/default/web": "created (1)", "Pod/default/db": "created (1)"}, "objects": texts{"Pod/default/web": pod},
 				},
 				"after_unknown":   map[string]any{"objects": map[string]any{"Pod/default/db": true}},
@@ -156,55 +161,51 @@ func TestTheOverviewReadsThePolicyForNamespacesInAnySpelling(t *testing.T) {
 	}
 }
 
-func TestARebuiltOverviewKeepsTheOrder(t *testing.T) {
-	const id, order = "Ingress.networking.k8s.io/shop/web", "Order:\n  wave 1 of 2: Job migrate\n  wave 2 of 2: Ingress web"
-	r := planOf(t, []string{"create"}, map[string]any{"after_sensitive": map[string]any{"values": true}, "after": map[string]any{
-		"namespace": "shop", "objects": texts{id: `{"spec":{"rules":[{"host":"hidden.example"}]}}`}, "changes": texts{id: "created (1)"},
-		"values": "hidden.example", "what_changes": "Overview:\nExternal access:\n  Ingress web: hidden.example (new)\n" + order + "\n",
-	}})
-	if got := strings.Join(r.Components[0].Overview, "\n"); !strings.HasSuffix(got, "  Ingress web: (sensitive) (new)\n"+order) {
-		t.Errorf("got:\n%s", got)
-	}
-}
-
-func TestARowQuotesTheOverviewAboutGeneratedValues(t *testing.T) {
-	const api, web, named = "Deployment.apps/default/api", "Deployment.apps/default/web", "generated values in Deployment api and 1 more"
-	for lines, want := range map[string]string{
-		"Images:\n  Deployment api, web: a 1.1 -> 1.2; each restarts 2 pods\n  Deployment web: b 7 -> 8": "4 pods|b 7 -> 8 and 1 more; " + named,
-		"Images: Deployment web: a 1 -> 2; may restart 1 pod":                                            "up to 1 pod|a 1 -> 2; " + named,
-		"Restarts:\n  Deployment api, 1 pod: env\n  Deployment web, possibly 2 pods: env":                "up to 3 pods|" + named,
-		"Known after apply: Deployment api, web":                                                         "|known after apply: Deployment api and 1 more",
-	} {
-		unknown := map[string]any{api: true, web: true}
-		row := planOf(t, []string{"update"}, map[string]any{
-			"before":        state(texts{api: "created (1)", web: "created (1)"}, texts{api: "{}", web: "{}"}),
-			"after":         map[string]any{"namespace": "default", "what_changes": "Overview: 2 to update\n" + lines, "objects": texts{}},
-			"after_unknown": map[string]any{"objects": unknown, "changes": unknown},
-		}).Sections()[0]
-		if got := row.RestartedPods() + "|" + row.lookAt(defaultColumns); got != want {
-			t.Errorf("%s\ngot %q, want %q", lines, got, want)
-		}
-	}
-}
-
-// The workload has a generated value, so only the planned overview knows its strategy.
-func TestTheReportQuotesDowntime(t *testing.T) {
+// The workload has a generated value, so only the provider knows its image, its restart and its strategy.
+func TestARowHasTheFactsOfAnUnknownObject(t *testing.T) {
 	const db = "StatefulSet.apps/default/db"
-	for secret, name := range map[string]string{"hunter2": "orders", "example/db:7": "orders", "orders": "(sensitive)"} {
+	summary := overview.Summary{
+		Lines:    []string{"Overview: 1 to update", "A line of any wording: StatefulSet orders"},
+		Concerns: []overview.Concern{{Risk: overview.RiskDowntime, Text: "downtime: StatefulSet orders"}},
+		Restarts: map[string]overview.Entry{db: {Restart: overview.RestartPossible, Pods: "2 pods"}},
+	}
+	image := overview.Field{Path: ".image", Lines: []diff.Line{{Sign: "-", Text: "db:6"}, {Sign: "+", Text: "db:7"}}}
+
+	for secret, name := range map[string]string{"hunter2": "orders", "orders": "(sensitive)"} {
 		unknown := map[string]any{db: true}
 		r := planOf(t, []string{"update"}, map[string]any{
-			"before": state(texts{db: "created (1)", "A/a": "created (1)"}, texts{db: "{}", "A/a": "{}"}),
+			"before": state(texts{db: "created (1)"}, texts{db: "{}"}),
 			"after": map[string]any{
-				"namespace": "default", "objects": texts{}, "values": secret,
-				"what_changes": "Overview:\nDowntime: StatefulSet orders, db and 2 more\nImages: StatefulSet db: example/db:7 (new)\n",
+				"objects": texts{}, "values": secret,
+				"report_data": reportData(summary, overview.FieldFacts{Fields: map[string][]overview.Field{db: {image}}}),
 			},
 			"after_unknown":   map[string]any{"objects": unknown, "changes": unknown},
 			"after_sensitive": map[string]any{"values": true},
 		})
-		text := r.Markdown(CommentLimit)
-		expectInOrder(t, text, "deletes A a", "**`downtime: StatefulSet "+name+" and 3 more`**", "Downtime: StatefulSet "+name+", db and 2 more")
-		if strings.Contains(text, secret) {
-			t.Errorf("the report has %q:\n%s", secret, text)
+		expectInOrder(t, r.Markdown(CommentLimit),
+			"up to 2 pods", "**`downtime: StatefulSet "+name+"`**", "any wording: StatefulSet "+name, "- db:6\n+ db:7")
+	}
+}
+
+// The overview splits an image and a list of addresses, so a search for the input itself would miss them.
+func TestAnInputWithItsOwnMarkIsMaskedInTheOverview(t *testing.T) {
+	for name, test := range map[string]struct{ was, is, line, want string }{
+		"an image":      {"example/web:1", "example/web:2", "Pod web: example/web 1 -> 2", "Pod web: (sensitive)"},
+		"a tag":         {"1.4.2", "1.5.0", "Pod web: example/web 1.4.2 -> 1.5.0", "Pod web: example/web (sensitive) -> (sensitive)"},
+		"a digest":      {"", "a.example/web@sha256:0123456789abcdef", "Pod web: a.example/web@sha256:0123456789ab (new)", "Pod web: (sensitive)"},
+		"a flag":        {"", "--image=example/web:1.2", "Pod web: example/web:1.2 (new)", "Pod web: (sensitive)"},
+		"a host":        {"old.example", "new.example", "Ingress web: + new.example; - old.example", "Ingress web: + (sensitive); - (sensitive)"},
+		"some networks": {"", "10.1.0.0/16,10.2.0.0/16", "source ranges + 10.1.0.0/16, + 10.2.0.0/16", "source ranges + (sensitive), + (sensitive)"},
+	} {
+		// Only the new value has the mark.
+		r := updateOf(t, `"a":"1"`, `"a":"2"`, func(change, before, after map[string]any) {
+			before["values"] = texts{"a": test.was}
+			after["values"] = texts{"a": test.is}
+			after["report_data"] = reportData(overview.Summary{Lines: []string{test.line}})
+			change["after_sensitive"] = map[string]any{"values": map[string]any{"a": true}}
+		})
+		if got := strings.TrimRight(strings.TrimSuffix(r.Components[0].Overview[0], "(new)"), " "); got != test.want {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}
 }

@@ -1,30 +1,30 @@
 package report
 
 import (
-	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 func TestOwnSecretsAreHidden(t *testing.T) {
+	url := map[string][]string{"A/a": {"/url"}}
 	for name, test := range map[string]struct {
-		actions, details, unknown string
-		printsLevel               bool
+		actions     []string
+		data        texts
+		printsLevel bool
 	}{
-		"details names the field":      {`"update"`, `A/a: has a secret at /url\n`, "", true},
-		"details names another field":  {`"update"`, `A/a: has a secret at /other\n`, "", false},
-		"details is unknown":           {`"update"`, "", `"details": true`, false},
-		"details is that of a new one": {`"delete", "create"`, `A/a: gets a secret at /url\n`, "", false},
+		"the facts name the field":     {[]string{"update"}, reportData(overview.FieldFacts{SecretsBefore: url, SecretsAfter: url}), true},
+		"they name only the old side":  {[]string{"update"}, reportData(overview.FieldFacts{SecretsBefore: url}), true},
+		"they are unknown":             {[]string{"update"}, reportData(), false},
+		"they are those of a new one":  {[]string{"delete", "create"}, reportData(overview.FieldFacts{SecretsAfter: url}), false},
+		"the provider prints no value": {[]string{"update"}, reportData(overview.FieldFacts{NoValues: true}), false},
 	} {
-		r, err := Read(strings.NewReader(fmt.Sprintf(`{"format_version": "1.2", "resource_changes": [{"mode": "managed", "type": "component",
-"change": {"actions": [%s], "after_unknown": {%s},
-"before": {"changes": {"A/a": "created (1)"}, "objects": {"Secret/a/b": "{}", "A/a": "{\"level\":\"info\",\"url\":\"Zq81-old\"}"}},
-"after": {"changes": {"A/a": "updated (2)"}, "objects": {"Secret/a/b": "{}", "A/a": "{\"level\":\"debug\",\"url\":\"Zq81-new\"}"},
-"details": "%s"}}}]}`, test.actions, test.unknown, test.details)))
-		if err != nil {
-			t.Fatal(err)
-		}
-		text := r.Markdown(CommentLimit)
+		before := state(texts{"A/a": "created (1)"}, texts{"Secret/a/b": "{}", "A/a": `{"level":"info","url":"Zq81-old"}`})
+		after := state(texts{"A/a": "updated (2)"}, texts{"Secret/a/b": "{}", "A/a": `{"level":"debug","url":"Zq81-new"}`})
+		after["report_data"] = test.data
+
+		text := planOf(t, test.actions, map[string]any{"before": before, "after": after}).Markdown(CommentLimit)
 		if strings.Contains(text, "Zq81") || !strings.Contains(text, ".url") || strings.Contains(text, "debug") != test.printsLevel {
 			t.Errorf("%s:\n%s", name, text)
 		}

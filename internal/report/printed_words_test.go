@@ -24,7 +24,8 @@ func TestAUserNameHidesNoImage(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			after := running("2")
 			after[c.attribute] = c.value
-			r := planOf(t, []string{"update"}, map[string]any{"before": running("1"), "after": after, "after_sensitive": map[string]bool{c.attribute: true}})
+			marks := map[string]any{"sensitive_values": true, "set_sensitive": true, "values": map[string]bool{"username": true}}
+			r := planOf(t, []string{"update"}, map[string]any{"before": running("1"), "after": after, "after_sensitive": marks})
 			text := r.Markdown(CommentLimit)
 			if !c.shown && strings.Contains(strings.ReplaceAll(text, "shop-web", ""), "shop") {
 				t.Errorf("the password shows outside the name:\n%s", text)

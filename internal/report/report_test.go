@@ -9,6 +9,9 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 var update = flag.Bool("update", false, "write the golden files instead of comparing with them")
@@ -230,4 +233,20 @@ func TestWrongFiles(t *testing.T) {
 	if _, err := ReadMessages(strings.NewReader("Terraform will perform\n")); err == nil {
 		t.Error("a log without JSON is accepted")
 	}
+}
+
+// reportData returns the attribute "report_data" with some of its entries. The others are unknown.
+func reportData(facts ...any) texts {
+	data := texts{}
+	for _, entry := range facts {
+		switch entry.(type) {
+		case overview.ObjectFacts:
+			data[overview.ObjectFactsKey] = diff.JSON(entry)
+		case overview.FieldFacts:
+			data[overview.FieldFactsKey] = diff.JSON(entry)
+		case overview.Summary:
+			data[overview.SummaryKey] = diff.JSON(entry)
+		}
+	}
+	return data
 }

@@ -20,6 +20,14 @@ func (r *Report) Warnings() []Message {
 	origins := map[wording][]string{}
 
 	all := r.redactedMessages(Message.isWarning)
+	if addresses := r.harmlessTakeovers(); addresses != nil {
+		all = slices.DeleteFunc(all, func(m Message) bool { return m.Summary == overview.HarmlessTakeover && m.Address != "" })
+		all = append(all, Message{
+			Severity: "warning",
+			Summary: fmt.Sprintf("%d components take over their Helm releases without a restart, and delete Helm's records: %s",
+				len(addresses), strings.Join(addresses, ", ")),
+		})
+	}
 	slices.SortStableFunc(all, func(a, b Message) int { return cmp.Compare(a.rank(), b.rank()) })
 	for _, m := range all {
 		key := wording{m.Summary, m.Detail}
@@ -35,6 +43,21 @@ func (r *Report) Warnings() []Message {
 		}
 	}
 	return warnings
+}
+
+// harmlessTakeovers returns the sorted addresses of the components that take over a Helm release without a restart. It is
+// nil unless there are several, which then share one line.
+func (r *Report) harmlessTakeovers() (addresses []string) {
+	for _, m := range r.Messages {
+		if m.Summary == overview.HarmlessTakeover && m.Address != "" {
+			addresses = append(addresses, m.Address)
+		}
+	}
+	if len(addresses) < 2 {
+		return nil
+	}
+	slices.Sort(addresses)
+	return addresses
 }
 
 // rank orders warnings: first those about data or an outage, then the provider's other ones, and then the rest.

@@ -153,7 +153,7 @@ func (s *story) configureSecretCases(cases []secretCase, version string) {
 	s.file("main.tf", resources)
 }
 
-// addPlannedTexts adds the attributes that Terraform prints of each component in plan.json.
+// addPlannedTexts adds the attributes that Terraform prints of each component in plan.json, and the data for the report.
 func (s *story) addPlannedTexts(texts map[string]string) {
 	s.Helper()
 	var plan struct {
@@ -162,8 +162,9 @@ func (s *story) addPlannedTexts(texts map[string]string) {
 			Change struct {
 				After struct {
 					Details     string
-					WhatChanges string   `json:"what_changes"`
-					ObjectList  []string `json:"object_list"`
+					WhatChanges string            `json:"what_changes"`
+					ObjectList  []string          `json:"object_list"`
+					ReportData  map[string]string `json:"report_data"`
 				}
 			}
 		} `json:"resource_changes"`
@@ -174,7 +175,7 @@ func (s *story) addPlannedTexts(texts map[string]string) {
 
 	for _, resource := range plan.Resources {
 		after := resource.Change.After
-		texts[resource.Name] = after.Details + after.WhatChanges + strings.Join(after.ObjectList, "\n")
+		texts[resource.Name] = after.Details + after.WhatChanges + strings.Join(after.ObjectList, "\n") + fmt.Sprint(after.ReportData)
 	}
 }
 

@@ -18,7 +18,7 @@ func TestAccOwnSecretsAreHidden(t *testing.T) {
 		}
 	}
 	quiet(s.report(0), `.data.user: "orders"`, ".data.url: ")
-	quiet(s.apply(), "gets a secret at /data/url")
+	quiet(s.apply())
 
 	s.replace("manifests/app.yaml", "shop migrate", "shop drop-tables")
 	quiet(s.apply(), ".data.start.sh: - shop migrate + shop drop-tables")

@@ -121,7 +121,7 @@ func TestAccPlanShowsDriftAfterOnce(t *testing.T) {
 	s.expectToolAt("1")
 }
 
-// The report learns from "details" which fields repeat a Secret.
+// The report learns from the provider which fields repeat a Secret.
 func TestAccReportHidesOwnSecrets(t *testing.T) {
 	s := newStory(t, "ownsecrets")
 	s.files(repeatedPasswords)

@@ -44,7 +44,7 @@ func TestKnownValuesHaveNoNewGeneratedName(t *testing.T) {
 			regexp.MustCompile(`gen-\w\w`).MatchString(details+overview) {
 			t.Fatalf("the plan says:\n%s\n%s", details, overview)
 		}
-		return details + overview
+		return details + overview + reportData(v)
 	}
 	s.compare(known(), known())
 	s.writeTemplate(valueOf("x"))

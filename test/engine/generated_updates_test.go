@@ -22,7 +22,7 @@ func TestAGeneratedValueHidesOnlyItsField(t *testing.T) {
 		details, knowsDetails := v.Details(false)
 		overview, knowsOverview := v.Overview()
 		s.compare(true, knowsDetails && knowsOverview)
-		return details + overview
+		return details + overview + reportData(v)
 	}
 	planAfter := func(edits ...string) string {
 		s.writeTemplate(strings.NewReplacer(append(edits, "drawn-before", "drawn-{{ randAlpha 20 }}")...).Replace(workloadWithKey))

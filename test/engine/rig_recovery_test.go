@@ -94,6 +94,11 @@ func (s *story) wantConsistent(first, second *plan.Plan) {
 	for _, describe := range []func(*plan.Plan) (string, bool){
 		func(p *plan.Plan) (string, bool) { return p.Preview.Overview() },
 		func(p *plan.Plan) (string, bool) { return p.Preview.Details(true) },
+		func(p *plan.Plan) (string, bool) {
+			_, knowsOverview := p.Preview.Overview()
+			_, knowsDetails := p.Preview.Details(true)
+			return reportData(p.Preview), knowsOverview && knowsDetails
+		},
 	} {
 		if approved, known := describe(first); known {
 			repeated, stillKnown := describe(second)

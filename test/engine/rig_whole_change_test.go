@@ -16,14 +16,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
-	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // applyAsDetailed applies a plan, and compares the live objects before and after. Its details must have each changed
 // field that the API server attributes to the provider.
 func (s *story) applyAsDetailed(planned *plan.Plan) {
 	details, _ := planned.Preview.Details(false)
-	details = regexp.MustCompile(`\n {4,}…(.)`).ReplaceAllString(overview.WithRepeats(details), "$1")
+	details = regexp.MustCompile(`\n {4,}…(.)`).ReplaceAllString(withRepeats(details), "$1")
 	before := map[string]*unstructured.Unstructured{}
 	for _, change := range planned.Checked.Changes {
 		if s.prior.Objects[change.Key] != "" {
@@ -150,4 +149,20 @@ func wordsOf(value any) map[string]bool {
 		}
 	}
 	return words
+}
+
+var referenceToDiff = regexp.MustCompile(`(?m)^  (\..*): as shown for (\S+)(?: at (.*))?\n`)
+
+// withRepeats follows the references in "details", as a reader does.
+func withRepeats(details string) string {
+	return referenceToDiff.ReplaceAllStringFunc(details, func(line string) string {
+		match := referenceToDiff.FindStringSubmatch(line)
+		path := match[1]
+		if match[3] != "" {
+			path = match[3]
+		}
+
+		shown := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(match[2]) + `\n(?:(?: .*)?\n)*?  ` + regexp.QuoteMeta(path) + `:\n((?:(?:    .*)?\n)*)`)
+		return "  " + match[1] + ":\n" + shown.FindStringSubmatch(details)[1]
+	})
 }

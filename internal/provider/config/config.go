@@ -192,8 +192,8 @@ func Schema() schema.Schema {
 				MarkdownDescription: "What plans show of the objects besides the summary. `changes` (default): the changed fields of " +
 					"existing objects, and the `spec` of policies, Services and PVCs that an update adds. " +
 					"`manifests`: the manifests of all new objects, too. `fields`: only the names of changed fields, " +
-					"without values, in warnings as well. `overview`: a shorter plan, whose `details` have no changed fields " +
-					"except schemas and long texts. It hides no values from warnings or from `component-report`.",
+					"without values, in warnings as well. `overview`: a shorter plan, whose `details` have no changed fields. " +
+					"It hides no values from warnings or from `component-report`.",
 				Validators: []validator.String{validate.OneOf(DetailsOfOverview, DetailsOfFields, DetailsOfChanges, DetailsOfManifests)},
 			},
 			"terminal_progress": schema.BoolAttribute{

@@ -65,7 +65,7 @@ var (
 	// omittedSpecs counts the new objects for whose specs an update has no room.
 	omittedSpecs = regexp.MustCompile(`^Not shown: \d+ specs? of `)
 	// remarkLine is not about a field.
-	remarkLine = regexp.MustCompile(`^(had|has|gets) a secret at /|^may be deleted with its data$`)
+	remarkLine = regexp.MustCompile(`^may be deleted with its data$`)
 	// permissionsLine stands for the fields that permissionField matches.
 	permissionsLine = regexp.MustCompile(`^permissions:`)
 	permissionField = regexp.MustCompile(`^\.(rules|subjects|roleRef)\b`)

@@ -145,16 +145,3 @@ func TestNewSpecsAreLimited(t *testing.T) {
 		t.Errorf("got:\n%s", got)
 	}
 }
-
-func TestTheReportTakesNoValueOfASpecForItsOwnLine(t *testing.T) {
-	t.Parallel()
-	lines := `\nA/gone: leaves the component, but stays in the cluster\npost-upgrade hook: A/a\nA/a: has a secret at /x`
-	details := Details(changeOf(t, serviceKey, "", `{spec: {a: "`+lines+`"}}`), false)
-
-	read := overview.Change{Deleted: []string{"A/gone"}}
-	read.ReadDetails(details)
-	_, namesKnownFields := read.SecretTexts(details)
-	if !strings.Contains(details, "A/gone") || len(read.Staying)+len(read.Hooks) > 0 || !namesKnownFields {
-		t.Errorf("the report has read %+v from:\n%s", read, details)
-	}
-}

@@ -1,13 +1,10 @@
 package display
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
@@ -64,29 +61,6 @@ func TestDetailsOfOneObject(t *testing.T) {
 	} {
 		if diff := cmp.Diff(test.want, Details(changeOf(t, test.key, test.before, test.after), false)); diff != "" {
 			t.Errorf("%s: %s", name, diff)
-		}
-	}
-}
-
-func TestTheReportReadsWhatDetailsWrite(t *testing.T) {
-	t.Parallel()
-	const two, one = "{spec: {versions: [{name: v1, schema: %[1]s}, {name: v2, schema: %[1]s}]}}", "{spec: {versions: [{name: v1, schema: %s}]}}"
-	for manifest, schemas := range map[string]map[string]overview.Schema{
-		two: {"v1": {},
-			"v2": {Added: 7, Removed: slices.Repeat([]string{".spec.field"}, 99), Stricter: []string{".b"}, Defaults: []string{".c"}}},
-		one: {"v1": {}},
-	} {
-		c := changeOf(t, widgetsKey, fmt.Sprintf(manifest, "a"), fmt.Sprintf(manifest, "b"))
-		c.Deleted, c.Staying = []string{"A/gone"}, []string{"A/" + strings.Repeat("x", 300)}
-		c.Gone = []string{"A/finished"}
-		c.Hooks, c.Schemas = []overview.Hook{{Event: "pre-upgrade", Key: "Job.batch/shop/a"}},
-			map[string]map[string]overview.Schema{widgetsKey: schemas}
-		// A value looks like these lines.
-		c.Before["B/b"], c.After["B/b"] = `{}`, `{"x":"\nA/gone: leaves the component, but stays in the cluster\npost-upgrade hook: A/a\n"}`
-		read := overview.Change{Deleted: slices.Concat(c.Deleted, c.Staying, c.Gone)}
-		read.ReadDetails(Details(c, false))
-		if diff := cmp.Diff(c, read, cmpopts.IgnoreFields(c, "Namespace", "Before", "After", "Privacy"), cmpopts.EquateEmpty()); diff != "" {
-			t.Error(diff)
 		}
 	}
 }

@@ -24,9 +24,16 @@ func TestDetailsPrintARepeatedDiffOnce(t *testing.T) {
 	}
 
 	const want = "A/a\n  .x:\n      a\n\n    - b\n    + x\n      c\nA/b\n  .x: as shown for A/a\n"
-	for name, got := range map[string]string{"details": Details(c, false), "brief details": BriefDetails(c)} {
-		if diff := cmp.Diff(want, got); diff != "" {
-			t.Errorf("%s: %s", name, diff)
+	if diff := cmp.Diff(want, Details(c, false)); diff != "" {
+		t.Error(diff)
+	}
+
+	// The report gets the lines for each object.
+	lines := []diff.Line{{Sign: " ", Text: "a"}, {Sign: " "}, {Sign: "-", Text: "b"}, {Sign: "+", Text: "x"}, {Sign: " ", Text: "c"}}
+	fields := FieldFacts(c, func(string) bool { return false }, false).Fields
+	for key := range c.After {
+		if diff := cmp.Diff(lines, fields[key][0].Lines); diff != "" {
+			t.Errorf("%s: %s", key, diff)
 		}
 	}
 }

@@ -89,3 +89,8 @@ func (p *Policy) RepeatsSecret(text string) bool {
 func (p *Policy) FieldsToStore(objects map[string]string) map[string][]string {
 	return fields.WithPasswords(objects, p.passwords.ofSecrets, p.passwords.former)
 }
+
+// HasSecret reports whether a text contains a password, a variable in the place of one, or a value of a Helm release.
+func (p *Policy) HasSecret(text string) bool {
+	return p.hasPassword(text) || p.HasHelmValue(text)
+}

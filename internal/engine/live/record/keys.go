@@ -34,9 +34,9 @@ func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 	}
 	b.Prior = &prior
 
-	b.Rekeyed = map[string]bool{}
+	b.Rekeyed = map[string]string{}
 	for former, id := range keys {
-		b.Rekeyed[id.String()] = true
+		b.Rekeyed[id.String()] = former
 		if item := applied[former]; item != nil {
 			updateDigest(prior.Private.ManifestDigests, id, item.Planned)
 			if b.Record != nil {

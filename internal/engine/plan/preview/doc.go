@@ -56,7 +56,7 @@
 //   - Which manual edits are removed? removed_edits.go, change/decide/removed_edits.go. For those of hooks, hook_edits.go.
 //   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.
 //   - What does a Helm takeover change, and which CRDs does it skip? helm_takeover.go, skipped_crds.go.
-//   - Does another key mean the same object? keys.go, report/takeover.go.
+//   - Does another key mean the same object? keys.go.
 //   - Which objects need no write although their texts change? remasked.go, upgraded.go.
 //   - What is hidden? privacy.go, change/privacy/policy.go.
 //   - What does the record get? generation.go, rewritten_values.go, delete_hooks.go, tests.go.

@@ -69,12 +69,14 @@ func (p Preview) mayHideUnknownVariable() bool {
 }
 
 // withoutHashes returns a text of the plan without the hashes in the names of generated Secrets.
-func (p Preview) withoutHashes(text string) string {
+func (p Preview) withoutHashes(text string) string { return p.hashedNames().Hide(text) }
+
+func (p Preview) hashedNames() redact.HashedNames {
 	names := redact.HashedNames{}
 	names.Add(maps.Keys(p.Baseline.PriorObjects()))
 	names.Add(maps.Keys(p.Planned.Changes))
 	if prior := p.Baseline.Prior; prior != nil {
 		names.Add(maps.Keys(prior.Changes))
 	}
-	return names.Hide(text)
+	return names
 }

@@ -119,8 +119,10 @@ func (u fileUpdate) printed(t *testing.T, p Preview) map[string]string {
 	t.Helper()
 	type tree = map[string]any
 	details, _ := p.Details(true)
+	_, fieldFacts := p.Facts(true)
+	data := tree{overview.FieldFactsKey: diff.JSON(fieldFacts)}
 	state := func(s fileState, of record.State) tree {
-		return tree{"values": tree{"passwords": s.passwords}, "objects": of.Objects, "changes": of.Changes, "details": details}
+		return tree{"values": tree{"passwords": s.passwords}, "objects": of.Objects, "changes": of.Changes, "report_data": data}
 	}
 	change := tree{"actions": []string{"update"}, "before": state(u.before, p.Baseline.Prior.State), "after": state(u.after, p.Planned.State)}
 	r, err := report.Read(strings.NewReader(diff.JSON(tree{
@@ -131,7 +133,8 @@ func (u fileUpdate) printed(t *testing.T, p Preview) map[string]string {
 	}
 	return map[string]string{
 		"details": details, "overview": display.Text(overview.Of(p.Change(), nil)), "report": r.Markdown(report.CommentLimit),
-		"warning": display.Text(display.PendingChanges(p.Baseline.Prior.Objects, p.Planned.Objects, nil, p.Privacy().Of)),
+		"report_data": diff.JSON(data),
+		"warning":     display.Text(display.PendingChanges(p.Baseline.Prior.Objects, p.Planned.Objects, nil, p.Privacy().Of)),
 	}
 }
 

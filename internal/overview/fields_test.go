@@ -1,4 +1,4 @@
-package report
+package overview
 
 import (
 	"slices"
@@ -18,7 +18,7 @@ func TestListsAreComparedByItem(t *testing.T) {
 		"an emptied list":  {[]any{"a"}, []any{}, []string{`-["a"]`, `+[]`}},
 	} {
 		var got []string
-		for _, line := range lineDiff(diff.Change{Before: c.before, After: c.after}) {
+		for _, line := range LinesOf(diff.Change{Before: c.before, After: c.after}) {
 			got = append(got, line.Sign+line.Text)
 		}
 		if !slices.Equal(got, c.want) {
@@ -30,7 +30,7 @@ func TestListsAreComparedByItem(t *testing.T) {
 func TestPasswordsInTextsAreHidden(t *testing.T) {
 	changes := compareObjects(`{"file": "a = 1\npassword = hunter2"}`, `{"file": "a = 1\npassword = hunter3"}`, diff.Privacy{})
 	want := []diff.Line{{Sign: "-", Text: "password = (sensitive #1)"}, {Sign: "+", Text: "password = (sensitive #2)"}}
-	if got := fieldsOf(changes, diff.Privacy{})[0].Lines; !slices.Equal(got, want) {
+	if got := LinesOf(changes[0]); !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
 	}
 }

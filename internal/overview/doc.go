@@ -22,6 +22,7 @@
 //   - Which fields change? changed_objects.go, changed_fields.go, field_line.go, labels.go.
 //   - Which images change? images.go, image_lines.go, mentioned_images.go.
 //   - Which workloads have downtime? downtime.go, plan/preview/unmasked.go, diff/pod_identity.go.
+//   - Which workloads restart, and which keep their former settings? restarts.go, readers.go.
 //   - How are permissions compared? permissions.go, rules.go.
 //   - Which access to their nodes do pods gain? privileges.go.
 //   - Which hooks of a destroy change? delete_hooks.go.

@@ -143,8 +143,8 @@ func postBuildBlock() schema.Block {
 			},
 			"config_hash": schema.BoolAttribute{
 				Optional: true,
-				MarkdownDescription: "If `true`, Deployments, StatefulSets and DaemonSets restart when one of the component's " +
-					"ConfigMaps or Secrets that they use changes. Default: `false`.",
+				MarkdownDescription: "Which workloads restart for a changed ConfigMap or Secret: all with `true`, none with `false`. " +
+					"Default: Deployments that can restart safely.",
 			},
 		},
 		Blocks: map[string]schema.Block{
@@ -228,7 +228,10 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 		return nil
 	}
 
-	build := &component.PostBuild{ConfigHash: model.ConfigHash.ValueBool()}
+	build := &component.PostBuild{
+		ConfigHash: model.ConfigHash.ValueBool(),
+		KeepsPods:  model.ConfigHash.Equal(types.BoolValue(false)),
+	}
 	for name, value := range model.Substitute.Elements() {
 		// A variable that is null counts as not set. An unknown one gets an empty text here, and
 		// [componentModel.unresolvedVariables] names it to the engine.

@@ -2,6 +2,11 @@ package object
 
 import (
 	"cmp"
+	"path"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -10,9 +15,16 @@ import (
 type ConfigRead struct {
 	Kind, Name string
 	Keys       []string
+	// Paths are the files that a volume gives to Keys, in the same order.
+	Paths []string
 	// Volume is the name of the volume; empty for variables.
 	Volume   string
 	Optional bool
+}
+
+// Includes reports whether pods read the entry with a key.
+func (r ConfigRead) Includes(key string) bool {
+	return len(r.Keys) == 0 || slices.Contains(r.Keys, key)
 }
 
 // IsConfig reports whether an object is a ConfigMap or a Secret.
@@ -73,9 +85,64 @@ func configReadsIn(parent map[string]any, volume string) []ConfigRead {
 		}
 		jsonvalue.EachMap(from["items"], func(item map[string]any) {
 			key, _ := item["key"].(string)
+			file, _ := item["path"].(string)
 			read.Keys = append(read.Keys, key)
+			read.Paths = append(read.Paths, file)
 		})
 		found = append(found, read)
 	}
 	return found
+}
+
+// ConfigReadAtStart returns what the pods of a workload read only when a container starts: variables, and files that
+// are mounted with subPath. The kubelet updates all other files while the container runs.
+func ConfigReadAtStart(workload *unstructured.Unstructured) (reads []ConfigRead) {
+	pod := podSpecOf(workload)
+	var mounts []map[string]any
+	for _, containers := range []string{"initContainers", "containers"} {
+		jsonvalue.EachMap(pod[containers], func(container map[string]any) {
+			jsonvalue.EachMap(container["volumeMounts"], func(mount map[string]any) { mounts = append(mounts, mount) })
+		})
+	}
+
+	for _, read := range ConfigReadBy(pod) {
+		if read.Volume == "" {
+			reads = append(reads, read)
+			continue
+		}
+		for _, mount := range mounts {
+			if part, ok := read.subPathOf(mount); ok {
+				reads = append(reads, part)
+			}
+		}
+	}
+	return reads
+}
+
+// subPathOf returns the part of a volume's read that a mount shows. ok is false if the mount has no subPath, or shows
+// nothing of the read.
+func (r ConfigRead) subPathOf(mount map[string]any) (part ConfigRead, ok bool) {
+	subPath, _ := mount["subPath"].(string)
+	expression, _ := mount["subPathExpr"].(string)
+	if mount["name"] != r.Volume || subPath+expression == "" {
+		return r, false
+	}
+
+	subPath = path.Clean(subPath)
+	if subPath == "." {
+		return r, true // An expression can name any file.
+	}
+
+	part = r
+	part.Keys = nil
+	part.Paths = nil
+	if len(r.Keys) == 0 {
+		part.Keys = []string{subPath} // Without items, each file has the name of its key.
+	}
+	for i, file := range r.Paths {
+		if strings.HasPrefix(path.Clean(file)+"/", subPath+"/") {
+			part.Keys = append(part.Keys, r.Keys[i])
+		}
+	}
+	return part, len(part.Keys) > 0
 }

@@ -1,8 +1,6 @@
 package object
 
 import (
-	"slices"
-
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -29,9 +27,8 @@ func StrategyOf(content map[string]any) Strategy {
 // RollsOut reports whether a controller replaces pods of an object when its pod template changes.
 func RollsOut(content map[string]any) bool {
 	kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind()
-	hasRollouts := kind.Group == "apps" && slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, kind.Kind)
 	strategy := StrategyOf(content)
-	return hasRollouts && !strategy.OnDelete && !strategy.Paused
+	return HasRollouts(ID{Group: kind.Group, Kind: kind.Kind}) && !strategy.OnDelete && !strategy.Paused
 }
 
 // HasOutdatedPods reports whether the status of a workload counts pods of a former template.

@@ -103,6 +103,9 @@ type Traits struct {
 	Repeated []string `json:"repeated,omitempty"`
 	// IgnoredPatterns are the patterns behind Ignored. They can also match fields that only the live object has.
 	IgnoredPatterns []string `json:"ignoredPatterns,omitempty"`
+	// ConfigChange is the value of a workload's [object.ConfigChangeAnnotation]. An apply saves it before its first write,
+	// so that the restart is still due if the apply ends between a ConfigMap and its workload.
+	ConfigChange string `json:"configChange,omitempty"`
 	// Changed is the object's entry in the attribute "changes" as the last apply has planned it; empty after an import.
 	Changed string `json:"changed,omitempty"`
 }
@@ -126,6 +129,7 @@ func ItemOf(want *component.Want) Item {
 			Hook:            want.Hook != nil,
 			IsPatch:         want.IsPatch(),
 			IgnoredPatterns: want.Ignored,
+			ConfigChange:    object.ConfigChangeOf(want.Object.Object),
 			DeleteOrder:     want.Policies.DeleteOrder,
 			DependsOn:       want.Policies.DependsOn,
 			DeletePolicy:    want.Policies.Delete,

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
@@ -23,7 +23,7 @@ func markIgnoredAndSensitive(s *session.Access, c component.Component, want *com
 	ignoreNewly(want, c.IgnoreFields.Of(want.Aliases...)...)
 
 	// The annotation that config_hash puts on pods derives from Secrets, so it is always masked.
-	secretHash := postbuild.SecretHashPointer(s.Options.AnnotationPrefix)
+	secretHash := object.SecretHashPointer(s.Options.AnnotationPrefix)
 	for _, pattern := range append(c.SensitiveFields.Of(want.Spellings()...), secretHash) {
 		for _, pointer := range jsonvalue.Expand(want.Object.Object, pattern) {
 			want.Secrets.Add(pointer)

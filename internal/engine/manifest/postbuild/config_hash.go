@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // ConfigHash describes how to find the configuration of a workload.
@@ -27,12 +26,8 @@ type ConfigHash struct {
 	Exports []string
 }
 
-// The names of the annotations with the hashes, without the prefix.
-const (
-	configMapHash = "config-hash"
-	// SecretHash is the name of the hash that derives from Secrets.
-	SecretHash = "secret-hash"
-)
+// configMapHash is like [object.SecretHash], for ConfigMaps.
+const configMapHash = "config-hash"
 
 // addConfigHashes annotates the pod templates of workloads with a hash of the ConfigMaps, and one of the
 // Secrets, that their pods read. So a workload restarts when its configuration changes.
@@ -49,16 +44,14 @@ func addConfigHashes(items []*item, config *ConfigHash, prefix string) {
 	}
 
 	for _, item := range items {
-		if item.failed || item.deleted || !slices.Contains(restartingKinds, item.ID().GroupKind().String()) {
+		if item.failed || item.deleted || !object.HasRollouts(item.ID()) {
 			continue
 		}
 
-		configMaps := config.entriesReadBy(item.Object, "ConfigMap", all)
-		secrets := config.entriesReadBy(item.Object, "Secret", all)
-		if configMaps != nil || secrets != nil {
-			item.Object = item.Object.DeepCopy() // The input must not be modified.
-			annotate(item.Object.Object, prefix+"/"+configMapHash, config.hashOf(configMaps))
-			annotate(item.Object.Object, prefix+"/"+SecretHash, config.hashOf(secrets))
+		for kind, name := range map[string]string{"ConfigMap": configMapHash, "Secret": object.SecretHash} {
+			if hash := config.hashOf(config.entriesReadBy(item.Object, kind, all)); hash != "" {
+				item.Object = object.WithPodAnnotation(item.Object, prefix+"/"+name, hash)
+			}
 		}
 	}
 }
@@ -69,9 +62,6 @@ func SameSecrets(workload *unstructured.Unstructured, one, other []*unstructured
 	how := &ConfigHash{}
 	return maps.Equal(how.entriesReadBy(workload, "Secret", one), how.entriesReadBy(workload, "Secret", other))
 }
-
-// restartingKinds are the kinds whose pods are replaced when their template changes.
-var restartingKinds = []string{"Deployment.apps", "StatefulSet.apps", "DaemonSet.apps"}
 
 // entriesReadBy returns the entries that the pods of a workload read from the objects of a kind, by "name/key".
 // kind is ConfigMap or Secret. The result is nil if the pods read none of the given objects.
@@ -93,8 +83,7 @@ func (c *ConfigHash) entriesReadBy(
 			used = map[string]string{}
 		}
 		for key, value := range dataOf(config) {
-			// A reference without keys, such as envFrom, reads all of them.
-			if len(read.Keys) == 0 || slices.Contains(read.Keys, key) {
+			if read.Includes(key) {
 				used[read.Name+"/"+key] = value
 			}
 		}
@@ -168,27 +157,4 @@ func (c *ConfigHash) hashOf(entries map[string]string) string {
 		}
 	}
 	return hex.EncodeToString(sum.Sum(nil)[:16]) + exports
-}
-
-// annotate adds an annotation to the pod template of a workload, unless its value is empty.
-func annotate(workload map[string]any, key, value string) {
-	if value == "" {
-		return
-	}
-
-	parent := workload
-	for _, field := range []string{"spec", "template", "metadata", "annotations"} {
-		child, ok := parent[field].(map[string]any)
-		if !ok {
-			child = map[string]any{}
-			parent[field] = child
-		}
-		parent = child
-	}
-	parent[key] = value
-}
-
-// SecretHashPointer returns the JSON pointer to the annotation of a workload that derives from Secrets.
-func SecretHashPointer(annotationPrefix string) string {
-	return "/spec/template/metadata/annotations/" + jsonvalue.Escape(annotationPrefix+"/"+SecretHash)
 }

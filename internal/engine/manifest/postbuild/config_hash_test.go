@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // hashesOf returns the hashes that a workload gets, without the prefix of their annotations.
@@ -53,7 +55,7 @@ func TestConfigHash(t *testing.T) {
 			before := hashesOf(t, configs+workload(test.kind, test.pod), how)
 			after := hashesOf(t, strings.ReplaceAll(configs, "old", "new")+workload(test.kind, test.pod), how)
 			var changed []string
-			for _, name := range []string{configMapHash, SecretHash} {
+			for _, name := range []string{configMapHash, object.SecretHash} {
 				if before[name] != after[name] {
 					changed = append(changed, name)
 				}
@@ -71,7 +73,7 @@ func TestConfigHashOfTheSameData(t *testing.T) {
 	how := ConfigHash{Exports: []string{"address", "port"}}
 	plain := hashesOf(t, "{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {a: 'http://${address}'}}"+workload, how)
 	encoded := hashesOf(t, "{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {a: aHR0cDovLyR7YWRkcmVzc30=}}"+workload, how)
-	if plain[SecretHash] != encoded[SecretHash] || !strings.HasSuffix(plain[SecretHash], " ${address}") {
+	if plain[object.SecretHash] != encoded[object.SecretHash] || !strings.HasSuffix(plain[object.SecretHash], " ${address}") {
 		t.Errorf("the hashes are %v and %v", plain, encoded)
 	}
 }
@@ -90,8 +92,8 @@ func TestACustomResourceDoesNotHideTheSecretWithItsName(t *testing.T) {
 		"the custom resource alone still gives a hash": {custom, empty},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := hashesOf(t, test.configs+workload, ConfigHash{Namespace: "shop"})[SecretHash]
-			want := hashesOf(t, test.like+workload, ConfigHash{Namespace: "shop"})[SecretHash]
+			got := hashesOf(t, test.configs+workload, ConfigHash{Namespace: "shop"})[object.SecretHash]
+			want := hashesOf(t, test.like+workload, ConfigHash{Namespace: "shop"})[object.SecretHash]
 			if got == "" || got != want {
 				t.Errorf("the hash is %q, want %q", got, want)
 			}

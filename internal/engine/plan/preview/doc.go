@@ -52,7 +52,8 @@
 //   - Which hooks run, and in which waves are objects written? hooks.go, deleted_jobs.go, order.go.
 //   - Which data is lost? losses.go.
 //   - What happens to an object that is no longer rendered? fates.go, no_longer_rendered.go, unknown_needs.go.
-//   - Which workloads restart? restarts.go, disruptions.go, unmasked.go, scaled.go, changed_config.go.
+//   - Which workloads restart? restarts.go, disruptions.go, unmasked.go, scaled.go.
+//   - Do changed settings reach the pods? readers.go, changed_config.go, config_restarts.go, secret_hashes.go.
 //   - Which manual edits are removed? removed_edits.go, change/decide/removed_edits.go. For those of hooks, hook_edits.go.
 //   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.
 //   - What does a Helm takeover change, and which CRDs does it skip? helm_takeover.go, skipped_crds.go.

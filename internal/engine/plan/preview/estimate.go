@@ -40,7 +40,7 @@ const (
 func (e Estimate) Lines() (lines []string, complete bool) {
 	c, complete := e.change()
 	if e.OnlyNames {
-		return namesOnly(c), complete
+		return append(namesOnly(c), c.ReaderLines()...), complete
 	}
 	if len(c.Keys()) == 0 {
 		return nil, complete // No object changes.
@@ -75,6 +75,14 @@ func namesOnly(c overview.Change) []string {
 // change returns the change of the first preview, without what differs in the others. complete is as for
 // [Estimate.Lines].
 func (e Estimate) change() (c overview.Change, complete bool) {
+	var sure map[string]overview.Reaction
+	if e.Former != nil {
+		sure = e.Former.Planned.Readers
+	}
+	for i := range e.Placeholders {
+		e.Placeholders[i].Planned = e.Placeholders[i].Planned.withPossibleRestarts(sure)
+	}
+
 	// The entries are described again from the masked objects, so that they do not depend on a placeholder.
 	p := e.Placeholders[0]
 	m := e.maskDerivedFields()

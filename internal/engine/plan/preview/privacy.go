@@ -18,6 +18,7 @@ func (p Preview) WithPrivacy(annotationPrefix string) Preview {
 		AddWords: func(public redact.Vocabulary) {
 			p.Inputs.AddPublicWords(public, rendered.Input.Files)
 			public.Add(annotationPrefix)
+			public.Add(p.configChangeWords()...)
 		},
 		Wants:   rendered.Wants,
 		Objects: p.Planned.Objects,

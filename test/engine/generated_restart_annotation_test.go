@@ -4,13 +4,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-const missesConfig = "will miss a new configuration"
-
-// restartingChart has a Deployment that reads a setting, and whose pods have an annotation.
+// restartingChart has a Deployment that mounts a setting, and whose pods have an annotation. Without that, a mounted
+// folder would restart nothing.
 func restartingChart(annotation, level string) string {
 	return `{{ $password := randAlphaNum 20 }}
 apiVersion: v1
@@ -19,17 +16,17 @@ metadata: {name: login, annotations: {issued: "{{ now | date "2006-01-02" }}"}}
 data: {password: "{{ b64enc $password }}"}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: options}, data: {LEVEL: ` + level + `}}` + strings.NewReplacer(
-		"name: x,", "name: x, envFrom: [{configMapRef: {name: options}}],",
+		"containers:", "volumes: [{name: v, configMap: {name: options}}], containers:",
 		"metadata: {labels:", `metadata: {annotations: {restart: "{{ `+annotation+` }}"}, labels:`,
 	).Replace(workload("Deployment", "shop", ""))
 }
 
 func TestARandomAnnotationRestartsPodsForANewConfiguration(t *testing.T) {
 	t.Parallel()
-	for annotation, want := range map[string]struct{ restarts, warns bool }{
-		"randAlphaNum 5": {restarts: true}, "randAlpha 12 | lower": {restarts: true}, "now": {restarts: true},
-		"print `r` (randAlphaNum 5)": {restarts: true}, "now | date `20060102150405.000`": {restarts: true},
-		"$password": {warns: true}, "sha256sum $password": {}, `"2020-01-01"`: {},
+	for annotation, restarts := range map[string]bool{
+		"randAlphaNum 5": true, "randAlpha 12 | lower": true, "now": true,
+		"print `r` (randAlphaNum 5)": true, "now | date `20060102150405.000`": true,
+		"$password": true, "sha256sum $password": false, `"2020-01-01"`: false,
 	} {
 		t.Run(annotation, func(t *testing.T) {
 			t.Parallel()
@@ -43,21 +40,17 @@ func TestARandomAnnotationRestartsPodsForANewConfiguration(t *testing.T) {
 			login := s.versions("Secret/login")
 
 			s.template(chart("info") + releasedMaps("unrelated"))
-			s.wantOmits(s.planWarnings(), missesConfig)
 			s.mustApply()
 			s.compare(int64(1), s.mustLive("Deployment.apps/shop").GetGeneration())
 
 			s.template(chart("debug"))
-			s.compare(want.warns, strings.Contains(s.planWarnings(), missesConfig))
 			first := s.mustPlan()
 			overview, _ := first.Preview.Overview()
-			s.compare(want.restarts, strings.Contains(overview, "Deployment shop"))
+			s.compare(restarts, strings.Contains(overview, "Deployment shop"))
 			s.nextProcess()
 			s.compare(plannedTexts(first), plannedTexts(s.planWithoutRefresh()))
-			_, err := s.execute(s.Context(), nil) // The new time is known only at apply.
-			s.must(err)
-			s.wantNothingToDo()
-			s.compare(want.restarts, s.mustLive("Deployment.apps/shop").GetGeneration() == 2)
+			s.mustApply()
+			s.compare(restarts, s.mustLive("Deployment.apps/shop").GetGeneration() == 2)
 			s.compare(int64(1), s.mustLive("Deployment.apps/other").GetGeneration())
 			s.compare(login, s.versions("Secret/login"))
 		})
@@ -79,30 +72,23 @@ func TestARestartReplacesNoValueFromWhichAnotherFieldDerives(t *testing.T) {
 			before := s.versions("Secret/derived")
 
 			s.template(chart("debug"))
-			s.wantSays(s.planWarnings(), missesConfig)
 			s.mustApply()
+			s.compare(int64(2), s.mustLive("Deployment.apps/shop").GetGeneration())
 			s.compare(before, s.versions("Secret/derived"))
 		})
 	}
 }
 
-func TestConfigHashRestartsPodsWhoseTimestampATakeoverHasKept(t *testing.T) {
+func TestATimestampThatATakeoverHasKeptRestartsPodsAfterIt(t *testing.T) {
 	const timestamp = `now | date "Jan 2 15.04.05.000"`
 	s := newHelmRelease(t, "helm3", restartingChart(timestamp, "info"))
 	s.must(s.upgrade())
 	s.importIt()
-	s.wantOmits(s.planWarnings(), missesConfig)
-	s.mustApply()
 	pods := s.pods("shop")
-
-	s.template(restartingChart(timestamp, "debug"))
-	s.wantSays(s.planWarnings(), missesConfig, "Deployment.apps/NAMESPACE/shop   reads changed data of ConfigMap/NAMESPACE/options", "config_hash = true")
 	s.mustApply()
 	s.compare(pods, s.pods("shop"))
 
-	s.template(restartingChart(timestamp, "trace"))
-	s.component.PostBuild = &component.PostBuild{ConfigHash: true}
-	s.wantOmits(s.planWarnings(), missesConfig)
+	s.template(restartingChart(timestamp, "debug"))
 	s.mustApply()
 	s.eventually("the pod is replaced", func() bool { return !slices.Contains(s.pods("shop"), pods[0]) })
 }

@@ -13,6 +13,9 @@ type Cluster interface {
 	Writes() Writes
 	// Read returns an object as it was before the apply, and as it is now.
 	Read(id ID) (States, error)
+	// List returns the objects of a kind in a namespace, before the apply or now. The ID has no name. A kind that the
+	// cluster does not serve has none.
+	List(kind ID) ([]States, error)
 	// Defaulted returns what the API server would store for an object; nil if it refuses the object.
 	Defaulted(object *unstructured.Unstructured) *unstructured.Unstructured
 }
@@ -53,6 +56,16 @@ type Writes []Write
 // on returns the provider's writes of an object.
 func (all Writes) on(id ID) Writes {
 	return slices.DeleteFunc(slices.Clone(all), func(w Write) bool { return w.ByOthers || !w.ID.is(id) })
+}
+
+// lastIndex returns the position of the provider's last write of an object; -1 if there is none.
+func (all Writes) lastIndex(id ID) int {
+	for i, w := range slices.Backward(all) {
+		if !w.ByOthers && w.ID.is(id) {
+			return i
+		}
+	}
+	return -1
 }
 
 // have reports whether one of the writes has an effect.

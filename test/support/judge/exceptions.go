@@ -44,6 +44,13 @@ const (
 	onlyDryRunKnows    Exception = "They also lack what admission changes, and which of Helm's fields return as defaults."
 )
 
+// These allow pods to keep their former settings although the plan does not name their workload.
+const (
+	otherComponentsData   Exception = "only ConfigMaps and Secrets of the same component"
+	repairRestartsNothing Exception = "A repair of drift restarts nothing."
+	writeOnlyIsWritten    Exception = "But **the component's next update writes it**, whatever that update is for."
+)
+
 // unknownHidesEffects allows the printed plan to name fewer objects than its entries do.
 const (
 	unknownHidesEffects Exception = "If `details` is known only after apply, the plan does not say which objects are created or deleted"

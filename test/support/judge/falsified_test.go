@@ -30,6 +30,15 @@ func (c severalObjects) Read(id ID) (States, error) {
 	return States{}, nil
 }
 
+func (c severalObjects) List(kind ID) (all []States, _ error) {
+	for _, object := range c {
+		if object.id.isOf(kind) && object.id.Namespace == kind.Namespace {
+			all = append(all, object.states)
+		}
+	}
+	return all, nil
+}
+
 func (severalObjects) Defaulted(lacking *unstructured.Unstructured) *unstructured.Unstructured {
 	return lacking
 }

@@ -4,6 +4,7 @@
 //   - Each bound PVC, volume, Namespace and CRD that the provider has deleted is in a warning about data.
 //   - Each object that the provider has created for a component of the plan is named.
 //   - Each changed pod template was announced as a restart, and each certain restart has happened to that many pods.
+//   - Each workload whose env, envFrom or subPath has got another value has restarted since, or is named for that.
 //   - Each hook that has run was announced, and each announced hook has run.
 //   - Each unmasked field of "details" had its old value and has its new one, or a warning says otherwise.
 //   - Each field outside metadata and status that the provider has changed is in "details" or in a warning.
@@ -72,6 +73,7 @@ func Judge(output Output, clusters ...Cluster) Verdict {
 		t.checkDeletionsAreNamed()
 		t.checkCreatesAreNamed()
 		t.checkRestartsAreAnnounced()
+		t.checkSettingsReachPods()
 		t.checkHooksAreAnnounced()
 		t.checkChangesAreShown()
 		all.Add(t.Verdict)

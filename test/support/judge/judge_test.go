@@ -97,6 +97,8 @@ func (c oneObject) Read(id ID) (States, error) {
 	return States{}, nil
 }
 
+func (c oneObject) List(kind ID) ([]States, error) { return severalObjects{c}.List(kind) }
+
 func (c oneObject) Defaulted(lacking *unstructured.Unstructured) *unstructured.Unstructured {
 	if c.defaulted {
 		return c.states.After

@@ -10,14 +10,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
 
-// History is a [Cluster] that also finds objects which nobody has written.
-type History interface {
-	Cluster
-	// List returns the objects of a kind in a namespace, before the apply or now. The ID has no name. A kind that the
-	// cluster does not serve has none.
-	List(kind ID) ([]States, error)
-}
-
 // BrokenLaws returns a sentence for each breach of the laws that hold for every apply and destroy, even a failed one:
 //
 //   - No update destroys data, unless the object's own delete policy, as last applied, asks for that.
@@ -26,7 +18,7 @@ type History interface {
 //
 // A warning excuses no breach, except with [Consent.WithWriteOnlyFields].
 // lost are the PVCs and volumes that the apply has cost, also through a controller.
-func BrokenLaws(consent Consent, history History, lost []testcluster.Loss) []string {
+func BrokenLaws(consent Consent, history Cluster, lost []testcluster.Loss) []string {
 	h := &hearing{Consent: consent, history: history}
 	for _, loss := range lost {
 		if id, ok := ParseID(loss.Key); ok {
@@ -43,7 +35,7 @@ func BrokenLaws(consent Consent, history History, lost []testcluster.Loss) []str
 // hearing applies the laws to one cluster.
 type hearing struct {
 	Consent
-	history  History
+	history  Cluster
 	lost     []ID
 	findings []string
 }

@@ -31,19 +31,10 @@ func collected(fields string) fate { return fate{before: fields, after: fields, 
 // fates has the objects of a cluster by key.
 type fates map[string]fate
 
-// recordedRun is the [History] of fates.
+// recordedRun is the [Cluster] of fates.
 type recordedRun struct {
 	severalObjects
 	lost []testcluster.Loss
-}
-
-func (r recordedRun) List(kind ID) (all []States, _ error) {
-	for _, object := range r.severalObjects {
-		if object.id.isOf(kind) && object.id.Namespace == kind.Namespace {
-			all = append(all, object.states)
-		}
-	}
-	return all, nil
 }
 
 func (all fates) recorded(t *testing.T) (run recordedRun) {

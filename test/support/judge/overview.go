@@ -130,6 +130,9 @@ func (o *overview) mentions(id ID) bool {
 // restarts reports whether the overview can be read as a restart of a workload.
 func (o *overview) restarts(id ID) bool {
 	for _, section := range o.sections {
+		if keptPodsSection.MatchString(section[0]) {
+			continue
+		}
 		for _, line := range section {
 			isAbout := aboutRestart.MatchString(line) || aboutRestart.MatchString(section[0])
 			omitsLines := strings.TrimSpace(countedRest.ReplaceAllString(line, "")) == "" && !changedSection.MatchString(section[0])

@@ -204,7 +204,7 @@ func (w *Watch) Read(id ID) (States, error) {
 	return w.objects[id], nil
 }
 
-// List implements [History].
+// List implements [Cluster].
 func (w *Watch) List(kind ID) ([]States, error) {
 	versions := w.versionsOf(kind)
 	if len(versions) == 0 {

@@ -130,10 +130,10 @@ func (p Preview) reactionOf(r reader, others otherReaders) overview.Reaction {
 		return p.reactionByHash(r)
 	case !changes:
 		return overview.KeepsWithoutRecord
-	case obstacle != "":
-		return obstacle
 	case refusal != "":
 		return refusal
+	case obstacle != "":
+		return obstacle
 	}
 	return p.reactionOfRestartable(r, others.held)
 }
@@ -195,7 +195,7 @@ func (p Preview) obstacleOf(r reader) overview.Reaction {
 	return ""
 }
 
-// refusalOf returns why the provider does not restart a reader by itself, although it could; empty if it does.
+// refusalOf returns why the provider does not restart a reader, even if it could; empty if there is no such reason.
 func (p Preview) refusalOf(r reader) overview.Reaction {
 	switch {
 	case p.Baseline.IsHelmRelease(), p.Baseline.IsTakingOver():

@@ -90,6 +90,14 @@ func TestUpgrades(t *testing.T) {
 	}
 }
 
+// restartsOfExamples has the examples whose change restarts the Deployment shop, with the field that does so. Earlier
+// releases did not restart it, so their files do not list it.
+var restartsOfExamples = map[string]string{
+	"dependencies":     "spec.template.metadata.annotations",
+	"generated-values": "spec.template.metadata.annotations.terraform-provider-component/config-change",
+	"templates":        "spec.template.metadata.annotations",
+}
+
 // fromExamples applies each example in the files of a release with its provider, and continues with the current one.
 func (u upgrade) fromExamples(t *testing.T, tree, earlier string, format int) {
 	t.Helper()
@@ -108,6 +116,9 @@ func (u upgrade) fromExamples(t *testing.T, tree, earlier string, format int) {
 			}
 			if format <= 15 {
 				e.followChangelog()
+			}
+			if fields := restartsOfExamples[e.name]; fields != "" {
+				e.changes["Deployment.apps/"+e.namespace+"/shop"] = "~ " + fields
 			}
 			if format > 15 || format >= firstSettledFormat && !e.hasFilesInSource() {
 				e.expectEmptyPlanOf(u.provider)

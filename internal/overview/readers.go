@@ -77,9 +77,15 @@ func (c Change) ReaderLines() []string {
 	)
 }
 
-// isConfigChange reports whether a field is the annotation that restarts pods for changed settings.
+// isConfigChange reports whether only the annotation changes that restarts pods for changed settings.
 func isConfigChange(change diff.Change) bool {
-	return isInPodTemplate(change) && strings.HasSuffix(change.Path.String(), "/config-change")
+	const annotations = ".spec.template.metadata.annotations"
+	path := change.Path.String()
+	if first, _ := change.After.(map[string]any); path == annotations && len(first) == 1 {
+		// The pods had no annotations so far.
+		path += "." + slices.Collect(maps.Keys(first))[0]
+	}
+	return strings.HasPrefix(path, annotations) && strings.HasSuffix(path, "/config-change")
 }
 
 // RestartEndsAllPods reports whether a new pod template would leave a Deployment without a ready pod. Without replicas

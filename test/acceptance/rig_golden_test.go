@@ -26,7 +26,7 @@ var varyingParts = []struct {
 	{regexp.MustCompile(`\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b`), "UID"},
 	{regexp.MustCompile(`\b20\d\d-\d\d-\d\d[T\s]\d\d:\d\d:\d\d(Z|\sUTC)`), "TIME"},
 	{regexp.MustCompile(`left-by=[a-z2-7]{52}`), "left-by=HASH"},
-	{regexp.MustCompile(`(config-change: )(?:"[0-9a-f]{10}"|(\(none\))) -> "[0-9a-f]{10}"`), `$1$2 -> "RESTART"`},
+	{regexp.MustCompile(`(config-change": ?|config-change: (?:\S+ -> )?)"[0-9a-f]{10}"`), `$1"RESTART"`},
 	{regexp.MustCompile(`sha256:[0-9a-f]+`), "sha256:DIGEST"},
 	{regexp.MustCompile(`(checksum/\w+" = ")[0-9a-f]{64}" -> "[0-9a-f]{64}`), "${1}DIGEST\" -> \"DIGEST"},
 	{regexp.MustCompile(`(Pod \w+)-[0-9a-z]{8,10}-[0-9a-z]{5}\b`), "$1-HASH"},

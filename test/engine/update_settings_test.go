@@ -129,6 +129,8 @@ func TestAKilledApplyOwesExactlyOneRestart(t *testing.T) {
 
 			before := s.readerTemplate()
 			s.setValues(test.next)
+			// The plan also lists what the killed apply has written already.
+			s.unannounced = []string{s.place("Secret/NAMESPACE/login"), s.place("Deployment.apps/NAMESPACE/web")}
 			s.mustApply()
 			s.compare(test.restarts, s.readerTemplate() != before)
 		})
@@ -144,7 +146,7 @@ func TestARollbackRestoresThePodsOfTheFormerSetting(t *testing.T) {
 
 	s.setValues(map[string]any{"host": "b"})
 	s.template(readerChart + withFailingPods(strings.Replace(regularJobNamed("last"),
-		"name: 'last'", `name: last, annotations: {terraform-provider-component/apply-order: "2"}`, 1)))
+		"'last'}, spec: {", `last, annotations: {terraform-provider-component/apply-order: "2"}}, spec: {backoffLimit: 0, `, 1)))
 	result, _ := s.applySoon()
 	s.compare(true, result.RolledBack)
 	s.compare(first, s.readerTemplate())
@@ -219,6 +221,7 @@ func TestARegeneratedPasswordAndANewExportRestartTheirReader(t *testing.T) {
 
 func TestATakeoverOnlyNamesTheReaderOfAChangedSetting(t *testing.T) {
 	s := newHelmRelease(t, "helm3", readerChart)
+	s.must(s.upgrade())
 	s.importIt()
 	s.template(strings.Replace(readerChart, `default "a"`, `default "b"`, 1))
 	s.wantSamePods("Not restarted for changed settings: Deployment web: a takeover restarts nothing")

@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"maps"
@@ -115,25 +116,25 @@ func (p Preview) reactionOf(r reader, others otherReaders) overview.Reaction {
 	}
 
 	obstacle := p.obstacleOf(r)
-	refusal := p.refusalOf(r)
-	mayAnnotate := changes && obstacle == "" && refusal == "" && !hashesConfig(p.Component)
+	reasonToKeep := cmp.Or(p.refusalOf(r), obstacle)
+	mayAnnotate := changes && reasonToKeep == "" && !hashesConfig(p.Component)
+	awaitsVariables := len(p.Component.Unresolved) > 0 && (r.atStart.unknown || others.unknown)
+
 	// The first match wins. Unknown variables can alter all that follows. Late settings also miss the pods of a restart
 	// for another reason.
 	switch {
-	case mayAnnotate && len(p.Component.Unresolved) > 0 && (r.atStart.unknown || others.unknown):
+	case mayAnnotate && awaitsVariables:
 		return overview.MayRestartForSettings
 	case r.atStart.late:
 		return overview.KeepsForOrder
-	case p.getsNewPods(r) && (obstacle != "" || refusal != "" || !changes):
+	case p.getsNewPods(r) && (reasonToKeep != "" || !changes):
 		return overview.RestartsAnyway
 	case hashesConfig(p.Component) && obstacle == "":
 		return p.reactionByHash(r)
 	case !changes:
 		return overview.KeepsWithoutRecord
-	case refusal != "":
-		return refusal
-	case obstacle != "":
-		return obstacle
+	case reasonToKeep != "":
+		return reasonToKeep
 	}
 	return p.reactionOfRestartable(r, others.held)
 }

@@ -27,6 +27,7 @@
 //     knows those that the cluster fills in.
 //   - Which fields leave an object that has lost its field managers? untracked.go.
 //   - Which entries of controllers does an update keep? additions.go.
+//   - What keeps an adoption from undoing an earlier restart? config_change.go.
 //   - Which list items are sent once, and where does a planned pointer then lead? repeats.go,
 //     jsonvalue/repeats.go.
 //   - Which type does the value of a variable get? variables.go.

@@ -12,7 +12,7 @@
 //   - How is a file read? decode.go, value.go, text.go, yaml_*.go.
 //   - What is the normal form, and what is hashed? normalise.go, digest.go, digest_quote.go.
 //   - What do the provider's and Helm's annotations say? annotation.go, hook.go.
-//   - What do workloads do? workload.go, autoscaler.go, volumes.go, ports.go.
+//   - What do workloads do? workload.go, autoscaler.go, volumes.go, ports.go, restart_annotations.go.
 //   - What does a pod need? pod_needs.go, pod_start.go, config_read.go, overridden_variables.go.
 //   - Where can secrets be? secret.go, sops.go, url.go.
 //   - How are several errors reported together? problems.go.

@@ -37,10 +37,10 @@ func TestAccOwnSecretsAreHidden(t *testing.T) {
 	quiet(s.terraform(0, "apply", "-no-color", "-input=false", "saved.tfplan"))
 	s.expectEmptyPlan()
 
-	// The password leaves the Secret, and the source.
+	// The password leaves the Secret, and moves to another field.
 	s.replace("manifests/app.yaml", "  password: hunter2-two\n", "")
 	s.replace("manifests/app.yaml", "login hunter2-two", "login")
-	s.replace("manifests/app.yaml", `url: "postgres://orders:hunter2-two@db"`, "login: none")
-	quiet(s.plan("-refresh=false"), `.data.login: (none) -> "none"`, ".data.url: (hidden text) -> (removed)")
+	s.replace("manifests/app.yaml", `url: "postgres://orders:hunter2-two@db"`, "login: hunter2-two")
+	quiet(s.plan("-refresh=false"), ".data.login: (none) -> ", ".data.url: (hidden text) -> (removed)")
 	quiet(s.report(0, "-refresh=false"), ".data.url")
 }

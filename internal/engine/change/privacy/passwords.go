@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"encoding/base64"
 	"maps"
 	"slices"
 	"strings"
@@ -18,7 +19,7 @@ import (
 type passwords struct {
 	// ofInputs finds those among the arguments; nil for none. ofSecrets finds inSecrets.
 	ofInputs, ofSecrets *redact.Redactor
-	// inSecrets is what looks like a password in the rendered Secrets.
+	// inSecrets is what looks like a password in the rendered Secrets, or has just left one.
 	inSecrets []string
 	// former are the texts in the state's objects that repeat a password of an applied or live Secret.
 	former map[string]bool
@@ -56,11 +57,41 @@ func passwordsOf(s Sources, prior record.Prior) passwords {
 			}
 		}
 	}
+	p.inSecrets = append(p.inSecrets, movedPasswords(s, prior, names)...)
 	p.ofSecrets.AddGuesses(p.inSecrets)
 	if mayBeEdited(prior) {
 		p.variables = redact.New(variables)
 	}
 	return p
+}
+
+// movedPasswords returns the passwords of the applied Secrets that a changing object gets as a whole value. Their form
+// may be that of an ordinary word, and private state has only their keyed hashes.
+func movedPasswords(s Sources, prior record.Prior, names []string) (found []string) {
+	dataKeys := map[string][]string{}
+	for key, values := range prior.Private.MaskedValues {
+		for pointer, value := range values {
+			if dataKey, isData := strings.CutPrefix(pointer, "/data/"); isData && strings.HasPrefix(key, "Secret/") {
+				dataKeys[value.Hash] = append(dataKeys[value.Hash], jsonvalue.Unescape(dataKey))
+			}
+		}
+	}
+	if len(dataKeys) == 0 || s.Baseline.Record == nil {
+		return nil // Only the record has the key of the hashes.
+	}
+
+	for _, want := range s.Wants {
+		if prior.Objects[want.Key] == s.Objects[want.Key] || want.ID.GroupKind() == object.CRDKind {
+			continue
+		}
+		for _, text := range jsonvalue.Texts(jsonvalue.Object(s.Objects[want.Key])) {
+			hash := object.KeyedHash(s.Baseline.Record.Key, object.LeafText(base64.StdEncoding.EncodeToString([]byte(text))))
+			for _, dataKey := range dataKeys[hash] {
+				found = append(found, redact.GuessInSecretData(map[string][]byte{dataKey: []byte(text)}, names)...)
+			}
+		}
+	}
+	return found
 }
 
 // mayBeEdited reports whether a plan can compare manifests with objects that people have written. A create can adopt them,

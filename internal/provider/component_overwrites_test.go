@@ -56,7 +56,7 @@ func TestWhatAPlanPromisesToOverwrite(t *testing.T) {
 		p.Preview.Desired.Rendered.Wants = []*component.Want{{Policies: component.Policies{Adoption: component.AdoptIfUnowned}}}
 	}
 	unrendered := func(p *plan.Plan) { p.Preview.Desired.Rendered = nil }
-	both, null, unknown := types.StringValue("A/a\nB/b"), types.StringNull(), types.StringUnknown()
+	both, null, unknown := types.StringValue("A/a\nB/b\n" + deliberateStop), types.StringNull(), types.StringUnknown()
 
 	for name, c := range map[string]struct {
 		plan           *plan.Plan
@@ -67,7 +67,7 @@ func TestWhatAPlanPromisesToOverwrite(t *testing.T) {
 		"no adoption":                        {plan: createPlan(), want: null},
 		"an adoption that only adds":         {plan: createPlan(adopting(decide.NoOverwrite, "A/a")), want: null},
 		"adoptions that lose values":         {plan: createPlan(certain), want: both},
-		"an object has vanished since":       {plan: createPlan(certain, vanished), want: types.StringValue("A/a")},
+		"an object has vanished since":       {plan: createPlan(certain, vanished), want: types.StringValue("A/a\n" + deliberateStop)},
 		"the user may only read":             {plan: createPlan(certain, possible), want: unknown},
 		"other components change the chart":  {plan: createPlan(certain, possible, deferred), want: both},
 		"the estimate of render_at_apply":    {plan: createPlan(certain, deferred, atApply), want: both},
@@ -96,7 +96,7 @@ func TestOverwritesNameEachOfManyObjects(t *testing.T) {
 	for i := range 200 {
 		keys = append(keys, fmt.Sprintf("ConfigMap/shop/%03d", i))
 	}
-	want := strings.Join(keys, "\n")
+	want := strings.Join(keys, "\n") + "\n" + deliberateStop
 
 	slices.Reverse(keys)
 	if got := plannedOverwrites(createPlan(adopting(decide.Overwrites, keys...)), plan.Options{}, true); got.ValueString() != want {
@@ -113,7 +113,7 @@ func TestTheApplyOverwritesOnlyNamedObjects(t *testing.T) {
 	}{
 		"an adoption that only adds":      {types.StringNull(), createPlan(adopting(decide.NoOverwrite, "A/a")), ""},
 		"both plans have lacked an input": {types.StringNull(), both, "A/a, B/b"},
-		"the apply renders one more":      {types.StringValue("A/a"), both, "B/b"},
+		"the apply renders one more":      {types.StringValue("A/a\n" + deliberateStop), both, "B/b"},
 		"a longer name was approved":      {types.StringValue("A/aa\nB/b"), both, "A/a"},
 		"the plan has named all and more": {types.StringValue("A/a\nB/b\nC/c"), both, ""},
 		"the plan has promised nothing":   {types.StringUnknown(), both, ""},

@@ -37,6 +37,10 @@ type Unlabeller struct {
 func (u *Unlabeller) BeforeWrites(
 	ctx context.Context, s *session.Access, rec *record.Record, changes []*decide.Change,
 ) (borrowed []record.Borrowed) {
+	if ctx.Err() != nil {
+		return nil // After Ctrl-C, nothing is written.
+	}
+
 	var used needs
 	for _, change := range changes {
 		if !change.NeedsNoWrite() {

@@ -161,7 +161,6 @@ func TestAccNoSecretShows(t *testing.T) {
 	}
 	s.file("given.yaml", givenSecrets)
 	s.file("written.yaml", writeOnlySecrets)
-	// With an ordinary input, the rule for free text would hide whatever a mask has missed.
 	configure := func(crash bool) {
 		s.file("chart/values.yaml", fmt.Sprintf("{control: %s, crash: %v}", control, crash))
 		s.file("main.tf", fmt.Sprintf(`
@@ -204,10 +203,12 @@ resource "component" "web" {
 
 	said := s.plan("-out=saved.tfplan")
 	quiet("the plan", said)
-	if forms := formsIn(said, control); len(forms) < 8 {
+	// The printed plan hides all encodings. The saved one has the objects, in which only the masks hide anything.
+	saved := withoutInputs(t, s.terraform(0, "show", "-json", "saved.tfplan"))
+	if forms := formsIn(saved, control); len(forms) < 8 {
 		t.Errorf("of the control value only the forms %v are found", forms)
 	}
-	quiet("the saved plan", withoutInputs(t, s.terraform(0, "show", "-json", "saved.tfplan")))
+	quiet("the saved plan", saved)
 	quiet("the apply", s.terraform(0, "apply", "-no-color", "-input=false", "saved.tfplan"))
 	s.expectEmptyPlan()
 	state, err := os.ReadFile(filepath.Join(s.path, "terraform.tfstate"))

@@ -177,3 +177,13 @@ func TestAPasswordThatAnotherComponentHasJustLeftBlocksNoNamespace(t *testing.T)
 	r.must(err)
 	r.compare(true, r.live(ownNamespaceID) == nil)
 }
+
+// A user who deletes the mistaken volume together with its password would lose that of the real one.
+func TestAKeptPasswordNamesAllItsVolumes(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).chartStory("c", drawnLogin+readingLogin(dbWith("")))
+	s.mustApply()
+	s.writeTemplate(drawnLogin + readingLogin(setWithClaims("other")))
+	s.mustApply()
+	s.wantSays(s.deletionWarnings(), "data-db-*", "data-other-*", "it may have the password for PersistentVolumeClaim/")
+}

@@ -45,12 +45,12 @@ func (d *decider) passwordsInPrune() map[string]string {
 
 // pvcsWithPasswords returns the PVCs for which the manifests have a Secret with a generated value of the record.
 func (d *decider) pvcsWithPasswords() sets.Set[object.ID] {
-	values := generated.WithoutTimes(d.recordBeforeApply().Generated)
+	valuesIn := generated.SearchFor(generated.WithoutTimes(d.recordBeforeApply().Generated))
 	uses := d.usesAfterApply()
 
 	var pvcs []object.ID
 	for _, want := range d.Manifests.Wants {
-		if want.ID.GroupKind() == object.SecretKind && len(generated.ContainedIn(values, want.Object)) > 0 {
+		if want.ID.GroupKind() == object.SecretKind && len(valuesIn(want.Object)) > 0 {
 			pvcs = append(pvcs, uses.pvcsWith(want.ID)...)
 		}
 	}
@@ -113,8 +113,9 @@ func (d *decider) rendersAllGenerated() bool {
 	}
 
 	missing := generated.WithoutTimes(rec.Generated)
+	valuesIn := generated.SearchFor(missing)
 	for _, want := range d.Manifests.Wants {
-		for _, id := range generated.ContainedIn(missing, want.Object) {
+		for _, id := range valuesIn(want.Object) {
 			delete(missing, id)
 		}
 	}

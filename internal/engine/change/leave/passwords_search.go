@@ -2,7 +2,6 @@ package leave
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"sync"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // passwordSearch connects Secrets with the data that outlives a prune or a destroy.
@@ -66,7 +66,12 @@ func (d *decider) findStateMounts() stateMounts {
 func (s passwordSearch) passwords(fates Fates, anyMayHaveOne bool) map[string]string {
 	secrets := s.deletedSecrets(fates, anyMayHaveOne)
 	found := s.ofRemembered(secrets)
-	maps.Copy(found, s.ofUsers(secrets, fates))
+	for key, data := range s.ofUsers(secrets, fates) {
+		// Users delete a password together with the data that the reason names, so it must not omit a former volume.
+		if len(s.lastingPVCs(s.private[key].PasswordOf)) <= 1 {
+			found[key] = data
+		}
+	}
 	return found
 }
 
@@ -110,12 +115,16 @@ func (s passwordSearch) usesOf(users Fates) (uses dataUses) {
 	return uses
 }
 
-// ofRemembered returns those of the Secrets that remember a PVC which stays: that PVC, by key.
+// ofRemembered returns those of the Secrets that remember a PVC which stays: all such PVCs, by key.
 func (s passwordSearch) ofRemembered(secrets []record.Item) map[string]string {
 	reasons := map[string]string{}
 	for _, secret := range secrets {
+		var names []string
 		for _, pvc := range s.rememberedBy(secret) {
-			reasons[secret.Key] = pvc.String()
+			names = append(names, pvc.String())
+		}
+		if len(names) > 0 {
+			reasons[secret.Key] = phrase.Listed(names)
 		}
 	}
 	return reasons

@@ -32,15 +32,21 @@ const minSearchLength = 6
 
 // ContainedIn returns the identities of the values that an object contains.
 func ContainedIn(values component.Generated, obj *unstructured.Unstructured) []string {
-	var ids []string
+	return SearchFor(values)(obj)
+}
+
+// SearchFor returns [ContainedIn] for many objects. It prepares the values only once.
+func SearchFor(values component.Generated) func(*unstructured.Unstructured) []string {
 	forms := formsOf(values)
-	eachText(obj, func(_, text string) {
-		for _, place := range occurrences(forms, text) {
-			ids = append(ids, place.id)
-		}
-	})
-	slices.Sort(ids)
-	return slices.Compact(ids)
+	return func(obj *unstructured.Unstructured) (ids []string) {
+		eachText(obj, func(_, text string) {
+			for _, place := range occurrences(forms, text) {
+				ids = append(ids, place.id)
+			}
+		})
+		slices.Sort(ids)
+		return slices.Compact(ids)
+	}
 }
 
 // FieldsOf returns the JSON pointers to the fields of an object that contain values.

@@ -112,5 +112,11 @@ func (r *remains) lines(isDestroyed bool) []string {
 	}
 
 	selector := r.labels.LeftSelector(component.Owner{Hash: r.hash})
-	return append(lines, "To list what it has left, run:", "  "+left.Command(selector, left.IDs(r.objects)))
+	lines = append(lines, "To list what it has left, run:", "  "+left.Command(selector, left.IDs(r.objects)))
+	for _, o := range r.objects {
+		if advice := o.FinalizerAdvice(); advice != "" {
+			lines = append(lines, strings.Split(advice, "\n")...)
+		}
+	}
+	return lines
 }

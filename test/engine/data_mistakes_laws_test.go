@@ -101,7 +101,7 @@ func (l *ledgerStory) checkVolumes(before, now clusterView) {
 		return live.GetAPIVersion() == "apps/v1" && live.GetName() != tenantName && live.GetName() != operatorName
 	}
 	hadData := slices.ContainsFunc(slices.Collect(maps.Values(before)), func(live *unstructured.Unstructured) bool {
-		return isServer(live) && before[claimOfServer(live)] != nil
+		return isServer(live) && before[claimOfServer(live)] != nil && !l.untracked.Has(live.GetUID())
 	})
 	if !hadData || l.consents.startsEmpty {
 		return

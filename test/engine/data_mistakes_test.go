@@ -43,7 +43,7 @@ func TestMistakesCostNoData(t *testing.T) {
 	shared.installDatabases(databaseType)
 	connection := shared.unluckyConnection()
 
-	for _, seed := range testneed.Seeds(200, slices.Concat(plainSeeds, seedsWithSurroundings)...) {
+	for _, seed := range testneed.Seeds(200, slices.Concat(plainSeeds, seedsWithSurroundings, seedsOfFaults)...) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			r := &rig{T: t, wire: shared.wire, others: shared.others, namespace: fmt.Sprintf("%s-%dx", shared.namespace, seed)}
@@ -491,3 +491,6 @@ func (l *ledgerStory) destroyOnce(s *story) ([]fault.Warning, error) {
 	l.stopIfFailed()
 	return append(warnings, ofApply...), err
 }
+
+// seedsOfFaults have found a left database whose deletion hung, and a password that only a lost record protected.
+var seedsOfFaults = []uint64{455801803, 455801773}

@@ -190,6 +190,12 @@ func (l *ledgerStory) tidyUp(warnings []fault.Warning) {
 		l.runCommand(command)
 	}
 
+	if !l.operatorRuns(l.Context()) {
+		for _, command := range commandsIn(text(warnings), "patch") {
+			l.runCommand(command)
+		}
+	}
+
 	// After the deletion of a CRD, kubectl would not know its kind.
 	hasCRDs := func(command string) int { return strings.Count(command, "customresourcedefinition") }
 	slices.SortStableFunc(commands, func(a, b string) int { return hasCRDs(a) - hasCRDs(b) })

@@ -80,12 +80,8 @@ func (g Safeguard) finalizerAdvice(obstacles []*occupant) string {
 
 	return "\n Only an operator can finish the deletion of a custom resource with a finalizer. " +
 		"If the operator is gone, remove the finalizers, which skips its cleanup:" +
-		commandsFor(left, removeFinalizersCommand) +
+		commandsFor(left, fault.RemoveFinalizersCommand) +
 		"\n To delete the custom resources with their data, run:" + commandsFor(left, deleteCommand)
-}
-
-func removeFinalizersCommand(id object.ID) string {
-	return fault.KubectlCommand("patch", id, `--type=merge -p '{"metadata":{"finalizers":null}}'`)
 }
 
 // deleteCommand does not wait for finalizers. The next run does, for a limited time.

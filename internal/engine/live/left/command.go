@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -28,6 +30,15 @@ func Command(selector string, ids []object.ID) string {
 		command += " -A"
 	}
 	return command + " -l " + selector
+}
+
+// FinalizerAdvice says how to delete a custom resource whose operator may be gone. It is empty for other objects.
+func (o Object) FinalizerAdvice() string {
+	if !loss.IsCustom(o.ID.GroupKind()) || !object.HasControllerFinalizer(o.Metadata) {
+		return ""
+	}
+	return "Only an operator can finish the deletion of " + o.ID.String() + ". " +
+		"If the operator is gone, first remove the finalizers, which skips its cleanup:" + fault.RemoveFinalizersCommand(o.ID)
 }
 
 // Advice returns the end of a warning about objects that get the label; nil if there are none.

@@ -115,11 +115,16 @@ func LeftEarlier(ctx context.Context, s *session.Access, owner component.Owner, 
 	stillMounted := slices.DeleteFunc(found.InUse, func(o left.Object) bool { return !named.Cover(o.ID) })
 
 	var notices []Notice
-	for _, id := range left.IDs(slices.Concat(found.Labelled, stillMounted)) {
+	for _, o := range slices.Concat(found.Labelled, stillMounted) {
+		id := o.ID
 		// What is in a deleted Namespace is deleted with it, or blocks that. The safeguard says which.
 		namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: id.Namespace}
 		if !lost.Has(loss.Data{ID: namespace}) && !lost.Has(loss.Data{ID: id}) && !templates.Cover(id) {
-			notices = append(notices, Notice{topic: topicLeftEarlier, lines: []string{" " + id.String()}, left: id})
+			n := Notice{topic: topicLeftEarlier, lines: []string{" " + id.String()}, left: id}
+			if advice := o.FinalizerAdvice(); advice != "" {
+				n.advice = " " + advice
+			}
+			notices = append(notices, n)
 		}
 	}
 	return notices

@@ -128,7 +128,7 @@ resource "component" "add_on" {
   source    = { directory = "./add-on" }
 }
 `)
-	s.expectSays(s.apply(), `overwrites = "ConfigMap/NAMESPACE/estimated"`, "overwrites = (known after apply)")
+	s.expectSays(s.apply(), `overwrites = <<-EOT ConfigMap/NAMESPACE/estimated`, "overwrites = (known after apply)")
 	s.expectRole("estimated", "known")
 	s.expectRole("add-on", "known")
 }
@@ -146,7 +146,7 @@ func TestAccALateInputOverwritesNothingUnseen(t *testing.T) {
 
 	s.expectSays(s.applyFails(), "The apply would overwrite existing objects", "ConfigMap/NAMESPACE/web", "Run terraform plan again")
 	s.expectRole("web", "only-copy")
-	s.expectSays(s.apply(), "only-copy")
+	s.expectSays(s.apply(), `.data.role: (hidden text) -> "late"`)
 	s.expectRole("web", "late")
 }
 

@@ -151,6 +151,14 @@ func (l *ledgerStory) checkSelector(now clusterView) {
 	inUse := l.usedByComponent(now)
 	l.remember(now, inUse)
 
+	// A workload that only a lost record has known goes on running, so what it uses is not left.
+	usedByStrays := sets.New[string]()
+	for _, live := range now {
+		if l.untracked.Has(live.GetUID()) {
+			usedByStrays.Insert(l.needsOf(live)...)
+		}
+	}
+
 	for id, live := range now {
 		hash, isFound := live.GetLabels()[leftByLabel]
 		switch {
@@ -160,7 +168,7 @@ func (l *ledgerStory) checkSelector(now clusterView) {
 			l.breach(lawOfSelector, "it finds %s, which is somebody else's", id)
 		case isFound:
 			l.checkPrintedSelectors(id, hash)
-		case !inUse.Has(id) && l.isOfChart(id, live) && len(live.GetOwnerReferences()) == 0 && !l.untracked.Has(live.GetUID()):
+		case !inUse.Has(id) && !usedByStrays.Has(id) && l.isOfChart(id, live) && len(live.GetOwnerReferences()) == 0 && !l.untracked.Has(live.GetUID()):
 			l.breach(lawOfSelector, "it misses %s", id)
 		}
 	}

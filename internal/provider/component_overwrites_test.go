@@ -56,7 +56,7 @@ func TestWhatAPlanPromisesToOverwrite(t *testing.T) {
 		p.Preview.Desired.Rendered.Wants = []*component.Want{{Policies: component.Policies{Adoption: component.AdoptIfUnowned}}}
 	}
 	unrendered := func(p *plan.Plan) { p.Preview.Desired.Rendered = nil }
-	both, null, unknown := types.StringValue("A/a\nB/b\n" + deliberateStop), types.StringNull(), types.StringUnknown()
+	both, null, unknown := types.StringValue("A/a\nB/b\n"+deliberateStop), types.StringNull(), types.StringUnknown()
 
 	for name, c := range map[string]struct {
 		plan           *plan.Plan

@@ -42,9 +42,7 @@ func (r *comparison) describeObject(id string) Object {
 	after := r.after
 	entryBefore := before.Changes[id]
 	entryAfter := after.Changes[id]
-	if verb := overview.ParseEntry(entryBefore).Verb; verb == overview.Drifted || verb == overview.Missing {
-		o.Drift = verb.String()
-	}
+	o.Drift = driftOf(entryBefore)
 
 	_, stays := after.Objects[id]
 	_, existed := before.Objects[id]
@@ -88,8 +86,20 @@ func (r *comparison) describeObject(id string) Object {
 	default:
 		r.describeEntry(&o, overview.ParseEntry(entryAfter))
 	}
+	return r.withFields(o)
+}
 
-	o.Fields = append(r.changedFields(id), removedEditFields(r.change.RemovedEdits[id])...)
+// driftOf returns what an entry of the state says about changes outside Terraform; empty for none.
+func driftOf(entry string) string {
+	if verb := overview.ParseEntry(entry).Verb; verb == overview.Drifted || verb == overview.Missing {
+		return verb.String()
+	}
+	return ""
+}
+
+// withFields returns an object with its changed fields.
+func (r *comparison) withFields(o Object) Object {
+	o.Fields = append(r.changedFields(o.ID), removedEditFields(r.change.RemovedEdits[o.ID])...)
 	if slices.ContainsFunc(o.Fields, Field.hidesKey) {
 		o.Summary = "" // The paths of an entry have all keys.
 	}

@@ -29,6 +29,8 @@ type module struct {
 	jsonCalls []hcl.Range
 	// called has the module of each call whose source is in the directory.
 	called map[*hclsyntax.Block]*module
+	// sitesByRelease is nil until the first call of [module.sitesAbout].
+	sitesByRelease map[string][]site
 }
 
 // A rawFile is not parsed, but only searched for words.

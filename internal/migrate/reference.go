@@ -156,14 +156,43 @@ func sitesIn(top block, b *hclsyntax.Block) []site {
 	return all
 }
 
+// pathsToReleases returns the references of the form helm_release.NAME or resource.helm_release.NAME, without that prefix.
+func (s site) pathsToReleases() (paths []path) {
+	for _, p := range slices.Concat(pathsFrom(s.argument.Expr, releaseType), pathsFrom(s.argument.Expr, resourcePrefix)) {
+		if p = p.withoutPrefix(); p.name(0) == releaseType {
+			paths = append(paths, p)
+		}
+	}
+	return paths
+}
+
+// sitesAbout returns the sites that name a release, or are in its block. The module is searched only once for all releases.
+func (m *module) sitesAbout(release string) []site {
+	if m.sitesByRelease != nil {
+		return m.sitesByRelease[release]
+	}
+
+	m.sitesByRelease = map[string][]site{}
+	for _, s := range m.sites() {
+		names := map[string]bool{}
+		if name, isRelease := strings.CutPrefix(s.label(), releaseType+"."); isRelease {
+			names[name] = true
+		}
+		for _, p := range s.pathsToReleases() {
+			names[p.name(1)] = true
+		}
+		for name := range names {
+			m.sitesByRelease[name] = append(m.sitesByRelease[name], s)
+		}
+	}
+	return m.sitesByRelease[release]
+}
+
 // findReferences finds all references to the release in its module.
 func (r *release) findReferences() {
-	for _, s := range r.module.sites() {
-		// A reference is helm_release.NAME, or resource.helm_release.NAME.
-		paths := slices.Concat(pathsFrom(s.argument.Expr, releaseType), pathsFrom(s.argument.Expr, resourcePrefix))
-		for _, p := range paths {
-			p = p.withoutPrefix()
-			if p.name(0) == releaseType && p.name(1) == r.name {
+	for _, s := range r.module.sitesAbout(r.name) {
+		for _, p := range s.pathsToReleases() {
+			if p.name(1) == r.name {
 				r.addReference(s, p)
 			}
 		}

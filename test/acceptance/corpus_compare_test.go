@@ -91,6 +91,19 @@ func (r stepResult) withoutKeptPasswords(plan string, ofHelm stepResult) stepRes
 	return r
 }
 
+// withoutDataOfRelease leaves out the data that only the component has kept.
+// Difference: a destroy keeps the data that it has taken over with a Helm release, if its plan says so.
+func (r stepResult) withoutDataOfRelease(plan string, ofHelm stepResult) stepResult {
+	maps.DeleteFunc(r.objects, func(id string, fields leaves) bool {
+		isData := slices.Contains([]string{"PersistentVolumeClaim", "PersistentVolume", "Namespace", "CustomResourceDefinition"}, fields[".kind"])
+		// The warning sums up the CRDs of a group.
+		named := `(` + regexp.QuoteMeta(id) + `|\d+ CRDs of ` + regexp.QuoteMeta(fields[".spec.group"]) + `)`
+		announced := regexp.MustCompile(` ` + named + ` +it existed before the component`).MatchString(plan)
+		return isData && announced && ofHelm.objects[id] == nil
+	})
+	return r
+}
+
 // resultOfApply ends a step of the component.
 // Difference: a prune keeps what old pods may still need, if the plan or a warning says so. The destroy must delete it.
 func (l *life) resultOfApply() stepResult {

@@ -231,7 +231,8 @@ func (l *life) withComponent(twin twinResults) {
 	said := l.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
 	l.noteWarnings("the destroy", said)
 	wanted := twin.destroy.withoutHookObjects()
-	l.expectResult("the destroy", wanted, l.result().withoutKeptPasswords(said, wanted), random)
+	left := l.result().withoutKeptPasswords(said, wanted).withoutDataOfRelease(said, wanted)
+	l.expectResult("the destroy", wanted, left, random)
 	l.expectGone("Secret/NAMESPACE/component.web")
 }
 

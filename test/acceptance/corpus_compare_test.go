@@ -92,14 +92,15 @@ func (r stepResult) withoutKeptPasswords(plan string, ofHelm stepResult) stepRes
 }
 
 // withoutDataOfRelease leaves out the data that only the component has kept.
-// Difference: a destroy keeps the data that it has taken over with a Helm release, if its plan says so.
-func (r stepResult) withoutDataOfRelease(plan string, ofHelm stepResult) stepResult {
+// Difference: a destroy keeps the data that it has taken over with a Helm release, if its plan says so. The twin
+// tells what that release had, so that no plan can excuse data which the component has created.
+func (r stepResult) withoutDataOfRelease(plan string, twin twinResults) stepResult {
 	maps.DeleteFunc(r.objects, func(id string, fields leaves) bool {
 		isData := slices.Contains([]string{"PersistentVolumeClaim", "PersistentVolume", "Namespace", "CustomResourceDefinition"}, fields[".kind"])
 		// The warning sums up the CRDs of a group.
 		named := `(` + regexp.QuoteMeta(id) + `|\d+ CRDs of ` + regexp.QuoteMeta(fields[".spec.group"]) + `)`
 		announced := regexp.MustCompile(` ` + named + ` +it existed before the component`).MatchString(plan)
-		return isData && announced && ofHelm.objects[id] == nil
+		return isData && announced && twin.takeover.objects[id] != nil && twin.destroy.objects[id] == nil
 	})
 	return r
 }

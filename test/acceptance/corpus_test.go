@@ -231,7 +231,7 @@ func (l *life) withComponent(twin twinResults) {
 	said := l.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
 	l.noteWarnings("the destroy", said)
 	wanted := twin.destroy.withoutHookObjects()
-	left := l.result().withoutKeptPasswords(said, wanted).withoutDataOfRelease(said, wanted)
+	left := l.result().withoutKeptPasswords(said, wanted).withoutDataOfRelease(said, twin)
 	l.expectResult("the destroy", wanted, left, random)
 	l.expectGone("Secret/NAMESPACE/component.web")
 }

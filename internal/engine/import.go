@@ -17,8 +17,8 @@ import (
 )
 
 // Import finds a component that is not in state, and returns what private state has to keep until
-// the next refresh. This is empty if the component has a record. If only its labelled objects are
-// left, it is their inventory. Import changes nothing.
+// the next refresh. That is the inventory of its record, or else of its labelled objects. Its data counts as
+// adopted. Import changes nothing.
 func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Private, error) {
 	found, err := record.Find(ctx, e.access, id)
 	if err != nil {
@@ -26,7 +26,9 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 	}
 	if found.Record != nil {
 		// The refresh that follows reads the record. The import only fails if another run is changing the component.
-		return record.Private{}, record.NewLease(e.access, id).FailIfHeld(ctx)
+		record.AdoptData(found.Record.Inventory)
+		private := record.Private{Inventory: record.PrivateOf(found.Record, found.ClusterID).Inventory}
+		return private, record.NewLease(e.access, id).FailIfHeld(ctx)
 	}
 
 	// The record is lost, or has never existed. partial means that permissions have limited the search for objects.
@@ -43,6 +45,7 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 		return record.Private{}, noSuchComponentError(ctx, e.access, id)
 	}
 
+	record.AdoptData(items)
 	return privateOfLabelled(found, items), nil
 }
 

@@ -91,7 +91,7 @@
 //
 // # Map
 //
-//   - What does an operation start from? find.go, baseline.go. The methods of [Baseline] say which case a plan
+//   - What does an operation start from? find.go, imported.go, baseline.go. The methods of [Baseline] say which case a plan
 //     is in.
 //   - What does a record contain? record.go, item.go, borrowed.go, status.go, history.go, hooks.go, helm_version.go.
 //   - What does private state contain? private.go, packed.go, fingerprint.go, last_seen.go.

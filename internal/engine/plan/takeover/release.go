@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/drift"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -180,10 +179,8 @@ func itemOfRelease(want *component.Want, stamper record.Stamper, stateJSON strin
 	item.Planned = stateJSON
 	item.Phase = record.ItemReady
 	item.Digest = stamper.Stamp(want)
-	// Helm has created the data, so no destroy deletes it, as after a revert of the migration. A hook is made anew for each
-	// run, unless it is data itself.
-	kind := want.ID.GroupKind()
-	item.Adopted = loss.IsData(kind) || loss.IsDataOwner(kind) && !item.Hook
+	// Helm has created the data, so no destroy deletes it, as after a revert of the migration.
+	item.Adopted = item.CanHoldData()
 
 	// The rendering gives hooks these two policies: the first to those that only run at an installation.
 	switch want.Policies.Reconcile {

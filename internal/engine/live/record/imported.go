@@ -5,7 +5,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// CanHoldData reports whether a destroy could lose data with the object. A hook is made anew for each run, so it only
+// CanHoldData reports whether a destroy could lose data with the object. A hook is recreated for each run, so it only
 // counts if it is data itself.
 func (i Item) CanHoldData() bool {
 	kind := i.ID.GroupKind()

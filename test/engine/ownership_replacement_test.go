@@ -3,7 +3,6 @@ package engine_test
 import (
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
@@ -29,20 +28,6 @@ func (s *story) planTainted() *plan.Plan {
 	})
 	s.must(err)
 	return planned
-}
-
-// replaceWithItsPolicy deletes and creates the component. The deletion knows its adoption policy, as from the state.
-func (s *story) replaceWithItsPolicy() {
-	s.Helper()
-	_, err := s.runDeletion(s.Context(), engine.Deletion{
-		Identity: s.identity(),
-		Prior:    *s.prior,
-		Timeout:  patience,
-		Adoption: s.component.Defaults.Adoption,
-	})
-	s.must(err)
-	s.prior = nil
-	s.mustApply()
 }
 
 func TestOnlyAReplacementWithALookupHidesItsObjects(t *testing.T) {

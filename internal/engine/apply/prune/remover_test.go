@@ -63,8 +63,12 @@ func TestWhichPVCsTheNextComponentMayDelete(t *testing.T) {
 		}
 		remover := offlineRemover()
 		remover.HandsOverAll = c.handsOverAll
-		if got := remover.partingOf(removal, &unstructured.Unstructured{}).ForSuccessor; got != c.want {
+		parting := remover.partingOf(removal, &unstructured.Unstructured{})
+		if got := parting.ForSuccessor && !parting.AsAdopted; got != c.want {
 			t.Errorf("%s: got %t", name, got)
+		}
+		if c.handsOverAll && !parting.ForSuccessor {
+			t.Errorf("%s: a successor that adopts nothing would refuse it", name)
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 func TestADestroyKeepsTheDataOfAHelmRelease(t *testing.T) {
@@ -107,10 +106,7 @@ func TestARevertedImportKeepsTheData(t *testing.T) {
 				s.remove("Secret/component.c")
 			}
 
-			private, err := s.engine.Import(s.Context(), s.identity())
-			s.must(err)
-			s.prior = &record.Prior{Private: stored(s.T, private)}
-			s.refresh()
+			s.importAgain()
 			c.between(s)
 
 			// The PVC with the policy delete, and the one that the resource has created, are deleted.

@@ -158,3 +158,31 @@ func TestADisposableNamespaceKeepsAPVCThatIsNewerThanThePlan(t *testing.T) {
 	space.mustApply()
 	space.wantExisting(false, ownNamespaceID)
 }
+
+// The Namespace cannot see an import, which writes nothing. So the destroy of the imported component has to mark its data.
+func TestImportedDataBlocksADisposableNamespace(t *testing.T) {
+	t.Parallel()
+	for name, manifests := range map[string]string{
+		"a PVC":                               claimNamed("data-db-0"),
+		"a StatefulSet":                       setWithClaims("db"),
+		"a StatefulSet that deletes its PVCs": dbWith(deletesWithSet),
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			env := newPreviewEnvironment(t, func(app *story) { app.write(manifests) })
+			space, app := env.space, env.app
+			app.importAgain()
+
+			// A removed key plans the Namespace first, and deletes it last.
+			beginRun(space, app)
+			deletion := space.plannedDeletion()
+			app.wantOmits(app.deletionWarnings(), "lasts only as long as its namespace")
+			app.mustDestroy()
+
+			_, err := space.runDeletion(t.Context(), deletion)
+			space.wantError(err, "1 object in it: PersistentVolumeClaim/data-db-0", "Nothing was deleted")
+			space.wantError(space.destroy(), "1 object in it: PersistentVolumeClaim/data-db-0", "Nothing was deleted")
+			space.compare(nil, space.field(previewClaim, "metadata.deletionTimestamp"))
+		})
+	}
+}

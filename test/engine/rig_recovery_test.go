@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
@@ -106,4 +107,13 @@ func (s *story) wantConsistent(first, second *plan.Plan) {
 			s.compare(approved, repeated)
 		}
 	}
+}
+
+// importAgain replaces the state of a component with that of its import, and refreshes it.
+func (s *story) importAgain() {
+	s.Helper()
+	private, err := s.engine.Import(s.Context(), s.identity())
+	s.must(err)
+	s.prior = &record.Prior{Private: stored(s.T, private)}
+	s.refresh()
 }

@@ -5,10 +5,10 @@ import (
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
+	"crypto/rsa"
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
-	"math/big"
 	"net"
 	"time"
 )
@@ -20,13 +20,19 @@ type keyPair struct {
 	certPEM, privPEM []byte
 }
 
-// newAuthority creates a self-signed certificate authority.
+// newAuthority creates a self-signed certificate authority. The API server verifies its signature in each request,
+// which is fastest with RSA.
 func newAuthority() (keyPair, error) {
+	key, err := rsa.GenerateKey(rand.Reader, 2048)
+	if err != nil {
+		return keyPair{}, err
+	}
+
 	template := newTemplate("cluster-ca")
 	template.IsCA = true
 	template.BasicConstraintsValid = true
 	template.KeyUsage = x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature
-	return newKeyPair(template, nil)
+	return newKeyPair(template, key, keyPair{cert: template, key: key})
 }
 
 // newServer creates the certificate of the API server. The simulated kubelet uses it, too.
@@ -38,7 +44,7 @@ func (authority keyPair) newServer() (keyPair, error) {
 		"kubernetes.default.svc.cluster.local",
 	}
 	template.IPAddresses = []net.IP{net.IPv4(127, 0, 0, 1), net.IPv4(10, 96, 0, 1)}
-	return newKeyPair(template, &authority)
+	return authority.issue(template)
 }
 
 // newClient creates a client certificate for a user in a group.
@@ -46,7 +52,7 @@ func (authority keyPair) newClient(user, group string) (keyPair, error) {
 	template := newTemplate(user)
 	template.Subject.Organization = []string{group}
 	template.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}
-	return newKeyPair(template, &authority)
+	return authority.issue(template)
 }
 
 func newTemplate(name string) *x509.Certificate {
@@ -60,21 +66,18 @@ func newTemplate(name string) *x509.Certificate {
 	}
 }
 
-// newKeyPair creates a certificate that the issuer signs. Without an issuer, it is self-signed.
-func newKeyPair(template *x509.Certificate, issuer *keyPair) (keyPair, error) {
-	key, keyPEM, err := newKey()
+// issue creates a key, and a certificate for it.
+func (authority keyPair) issue(template *x509.Certificate) (keyPair, error) {
+	key, _, err := newKey()
 	if err != nil {
 		return keyPair{}, err
 	}
-	template.SerialNumber, err = rand.Int(rand.Reader, big.NewInt(1<<62))
-	if err != nil {
-		return keyPair{}, err
-	}
-	parent, signer := template, crypto.Signer(key)
-	if issuer != nil {
-		parent, signer = issuer.cert, issuer.key
-	}
-	der, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), signer)
+	return newKeyPair(template, key, authority)
+}
+
+// newKeyPair creates the certificate of a key, which the issuer signs.
+func newKeyPair(template *x509.Certificate, key crypto.Signer, issuer keyPair) (keyPair, error) {
+	der, err := x509.CreateCertificate(rand.Reader, template, issuer.cert, key.Public(), issuer.key)
 	if err != nil {
 		return keyPair{}, err
 	}
@@ -82,8 +85,17 @@ func newKeyPair(template *x509.Certificate, issuer *keyPair) (keyPair, error) {
 	if err != nil {
 		return keyPair{}, err
 	}
-	certPEM := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
-	return keyPair{cert: cert, key: key, certPEM: certPEM, privPEM: keyPEM}, nil
+	keyDER, err := x509.MarshalPKCS8PrivateKey(key)
+	if err != nil {
+		return keyPair{}, err
+	}
+
+	return keyPair{
+		cert:    cert,
+		key:     key,
+		certPEM: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}),
+		privPEM: pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: keyDER}),
+	}, nil
 }
 
 func newKey() (*ecdsa.PrivateKey, []byte, error) {

@@ -25,6 +25,8 @@ func apiServerArgs(f files, etcdURL string, port string) []string {
 		// The address of the simulated kubelet, which serves logs.
 		"--kubelet-preferred-address-types=ExternalIP",
 		"--profiling=false",
+		// Tests leave thousands of events, which no cache holds, so each list of them gets slower.
+		"--event-ttl=10m",
 		"--audit-policy-file=" + f.auditPolicy,
 		"--audit-log-path=" + f.auditLog,
 		// The server writes the log before it responds, and does not rotate the file.

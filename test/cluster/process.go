@@ -38,6 +38,9 @@ func newProcesses(programs programs, logDir string) (*processes, error) {
 // cluster has few objects, so it has more memory than time.
 const lazyCollector = "GOGC=400"
 
+// oneThread is for all components but the API server. They mostly wait, and further threads would only look for work.
+const oneThread = "GOMAXPROCS=1"
+
 // start starts a component.
 func (p *processes) start(name string, args []string) error {
 	cmd, err := p.programs.command(name, args)
@@ -50,7 +53,11 @@ func (p *processes) start(name string, args []string) error {
 		return err
 	}
 	defer log.Close() // the component has its own descriptor
-	cmd.Env = append([]string{lazyCollector}, withoutProxies(os.Environ())...)
+	cmd.Env = []string{lazyCollector}
+	if name != "kube-apiserver" {
+		cmd.Env = append(cmd.Env, oneThread)
+	}
+	cmd.Env = append(cmd.Env, withoutProxies(os.Environ())...)
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.ExtraFiles = []*os.File{p.pipe[0]}
 	// In its own process group, a component does not get the signal of Ctrl-C in a terminal.

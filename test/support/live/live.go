@@ -125,7 +125,8 @@ func labelValue(owner string) string {
 	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(sum[:]))
 }
 
-// listable returns all types of the cluster that can be listed.
+// listable returns all types of the cluster that can be listed, except for events. No test applies those, and the API
+// server would decode all of them to compare their labels.
 func (c *Cluster) listable() ([]schema.GroupVersionResource, error) {
 	lists, err := c.discovery.ServerPreferredResources()
 	var partial *discovery.ErrGroupDiscoveryFailed
@@ -139,7 +140,7 @@ func (c *Cluster) listable() ([]schema.GroupVersionResource, error) {
 			return nil, err
 		}
 		for _, resource := range list.APIResources {
-			if slices.Contains(resource.Verbs, "list") {
+			if slices.Contains(resource.Verbs, "list") && resource.Kind != "Event" {
 				resources = append(resources, gv.WithResource(resource.Name))
 			}
 		}

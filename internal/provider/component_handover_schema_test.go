@@ -2,6 +2,7 @@ package provider
 
 import (
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -15,7 +16,7 @@ import (
 
 func TestTheSchemaAllowsAHandover(t *testing.T) {
 	for _, found := range ignoredByHandover("component", reflect.ValueOf(componentSchema()), false) {
-		t.Errorf("%s, which a plan with unchanged arguments would ignore: see component_handover.go", found)
+		t.Errorf("%s, which a plan would ignore: see component_handover.go", found)
 	}
 }
 
@@ -27,6 +28,8 @@ func TestWhatAHandoverWouldIgnoreIsFound(t *testing.T) {
 		"list.b.a has a default":                    with(schema.BoolAttribute{Default: booldefault.StaticBool(true)}),
 		"list.b.a has a custom type":                with(schema.BoolAttribute{CustomType: types.BoolType}),
 		"list.b.a has a plan modifier":              with(schema.BoolAttribute{PlanModifiers: []planmodifier.Bool{boolplanmodifier.RequiresReplace()}}),
+		"list.b.a is write-only, and nested":        with(schema.BoolAttribute{WriteOnly: true}),
+		"list.b.a is computed, and nested":          with(schema.BoolAttribute{Computed: true}),
 		"list.b is a list of blocks inside another": schema.ListNestedBlock{},
 	} {
 		list := schema.ListNestedBlock{NestedObject: schema.NestedBlockObject{Blocks: map[string]schema.Block{"b": block}}}
@@ -36,7 +39,7 @@ func TestWhatAHandoverWouldIgnoreIsFound(t *testing.T) {
 	}
 }
 
-// ignoredByHandover lists the parts of a schema that give the framework something to do with an unchanged state.
+// ignoredByHandover lists the parts of a schema that give the framework something to do with a plan.
 func ignoredByHandover(at string, node reflect.Value, inList bool) (found []string) {
 	switch node.Interface().(type) {
 	case schema.ListNestedBlock, schema.SetNestedBlock:
@@ -46,6 +49,14 @@ func ignoredByHandover(at string, node reflect.Value, inList bool) (found []stri
 	}
 	for field, value := range node.Fields() {
 		switch field.Name {
+		case "WriteOnly":
+			if value.Bool() && strings.Count(at, ".") > 1 {
+				found = append(found, at+" is write-only, and nested")
+			}
+		case "Computed":
+			if value.Bool() && strings.Count(at, ".") > 1 && !isInComputed(at) {
+				found = append(found, at+" is computed, and nested")
+			}
 		case "Default":
 			if !value.IsNil() {
 				found = append(found, at+" has a default")
@@ -69,4 +80,10 @@ func ignoredByHandover(at string, node reflect.Value, inList bool) (found []stri
 		}
 	}
 	return found
+}
+
+// isInComputed reports whether a path is below an attribute that no configuration can set. That is unknown as a whole.
+func isInComputed(at string) bool {
+	top, ok := componentSchema().Attributes[strings.Split(at, ".")[1]]
+	return ok && top.IsComputed() && !top.IsOptional()
 }

@@ -1,10 +1,12 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
@@ -32,6 +34,9 @@ func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]st
 	notices := notice.Server(e.access, p.Checked.Changes, serverWarnings)
 	result.Warnings = append(result.Warnings, notice.Warnings(comp.String(), notices)...)
 
+	if e.access.Options.CheckShortcuts {
+		err = cmp.Or(crd.CheckShared(), err)
+	}
 	if err == nil && result.Record != nil {
 		// Prepare the next plan. Even without a refresh, it must be able to name the PVCs that custom
 		// resources own. And if its inputs match the fingerprint, it can skip the rendering.

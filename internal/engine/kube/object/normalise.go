@@ -37,7 +37,7 @@ func Normalise(obj *unstructured.Unstructured) error {
 		emptyForNull(metadata["annotations"])
 		dropLastApplied(metadata)
 	}
-	dropNullTimestamps(obj.Object)
+	DropNullTimestamps(obj.Object)
 
 	switch obj.GroupVersionKind().GroupKind().String() {
 	case "Secret":
@@ -117,9 +117,9 @@ func emptyForNull(value any) {
 	}
 }
 
-// dropNullTimestamps removes the `creationTimestamp: null` that code generators leave in pod and
+// DropNullTimestamps removes the `creationTimestamp: null` that code generators leave in pod and
 // PVC templates. Server-side apply would make this provider the owner of that field.
-func dropNullTimestamps(value any) {
+func DropNullTimestamps(value any) {
 	switch v := value.(type) {
 	case map[string]any:
 		for key, item := range v {
@@ -128,11 +128,11 @@ func dropNullTimestamps(value any) {
 					delete(metadata, "creationTimestamp")
 				}
 			}
-			dropNullTimestamps(item)
+			DropNullTimestamps(item)
 		}
 	case []any:
 		for _, item := range v {
-			dropNullTimestamps(item)
+			DropNullTimestamps(item)
 		}
 	}
 }

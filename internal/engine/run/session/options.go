@@ -52,7 +52,7 @@ type Options struct {
 	// Version is the version of the provider, which records mention.
 	Version string
 	// CheckShortcuts makes a plan render, and a refresh compare, although they could skip that. They fail if the result
-	// differs.
+	// differs. An apply also fails if a shared schema of a CRD has changed.
 	CheckShortcuts bool `json:"-"`
 }
 

@@ -32,6 +32,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/support/live"
+	"github.com/kubewave/terraform-provider-component/test/support/schemaserver"
 	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
@@ -100,7 +101,7 @@ func (w *world) make(ctx context.Context, kubeconfig string) error {
 	if err != nil {
 		return err
 	}
-	if err := tfcli.BuildProvider(ctx, root, w.dir); err != nil {
+	if err := schemaserver.Install(ctx, root, w.dir); err != nil {
 		return err
 	}
 	if err := w.ownCache(); err != nil {

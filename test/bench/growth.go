@@ -11,39 +11,58 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 )
 
-// growthBudget is how many times as long a chart of ten times the size may take.
+// growthBudget is how many times as long a job of ten times the size may take.
 const growthBudget = 12
 
-// measureGrowth renders charts in this process, because the start of Terraform would hide how their
-// time grows.
+// A job has a size, and returns how long its measured part has taken.
+type job func(ctx context.Context, size int) (time.Duration, error)
+
+func (j job) experiment(name string, size int) experiment {
+	return experiment{fmt.Sprintf("%s: %d", name, size), func(ctx context.Context) (sample, error) {
+		took, err := j(ctx, size)
+		return sample{"time": int64(took)}, err
+	}}
+}
+
+// measureGrowth runs jobs in this process where it can, because the start of Terraform hides how their time grows.
 func (b *bench) measureGrowth(ctx context.Context) (table, error) {
 	t := table{
-		title: "Ten times the size",
-		text: "The time to render a chart for the first time, without Terraform. Each template generates a\n" +
-			"password, and each of its other lines includes a helper.",
-		header: []string{"What grows", "Before", "After", "Ratio", "Budget"},
+		title:  "Ten times the size",
+		text:   "Only the plan and the prune include Terraform.",
+		header: []string{"Job", "Size", "Time", "Tenfold", "Ratio", "Budget"},
 		labels: 1,
 	}
 	for _, row := range []struct {
-		name         string
-		small, large spec.Input
+		name string
+		size int
+		job  job
 	}{
-		{"one template, from 500 to 5,000 lines", grownChart(1, 500), grownChart(1, 5000)},
-		{"a chart, from 50 to 500 templates", grownChart(50, 10), grownChart(500, 10)},
+		{"rendering a template: lines", 500, func(ctx context.Context, n int) (time.Duration, error) {
+			return rendering(ctx, grownChart(1, n))
+		}},
+		{"rendering a chart: templates", 50, func(ctx context.Context, n int) (time.Duration, error) {
+			return rendering(ctx, grownChart(n, 10))
+		}},
+		{"`component-migrate`: releases", 100, b.migration},
+		{"empty plan of a blueprint: files of 7 kB", 100, b.blueprintPlan},
+		{"prune: ConfigMaps", 100, b.prune},
+		{"report: environments", 3, b.reporting},
 	} {
-		found, err := b.repeat(ctx, rendering(row.name+", before", row.small), rendering(row.name+", after", row.large))
+		found, err := b.repeat(ctx, row.job.experiment(row.name, row.size), row.job.experiment(row.name, 10*row.size))
 		if err != nil {
 			return t, err
 		}
+
 		small, large := found[0].time("time"), found[1].time("time")
 		t.rows = append(t.rows, []string{
-			row.name, milliseconds(small), milliseconds(large), ratio(large, small),
+			row.name, fmt.Sprint(row.size), milliseconds(small), milliseconds(large), ratio(large, small),
 			budget(fmt.Sprint(growthBudget), large <= growthBudget*small),
 		})
 	}
 	return t, nil
 }
 
+// grownChart has templates that each generate a password. Each of their other lines includes a helper.
 func grownChart(templates, lines int) spec.Input {
 	files := map[string][]byte{
 		"Chart.yaml":             []byte(chartYAML),
@@ -59,20 +78,17 @@ func grownChart(templates, lines int) spec.Input {
 	return spec.Input{Files: spec.Files{FS: memfs.New(files)}, Release: spec.Release{Name: "bench", Namespace: "bench"}}
 }
 
-// rendering returns the experiment that renders a chart. A run is the mean of several renderings,
-// because one is too short to measure.
-func rendering(name string, in spec.Input) experiment {
+// rendering returns the mean time of several first renderings of a chart, because one is too short to measure.
+func rendering(ctx context.Context, in spec.Input) (time.Duration, error) {
 	const renderings = 3
-	return experiment{name, func(ctx context.Context) (sample, error) {
-		var took time.Duration
-		for range renderings {
-			runtime.GC()
-			start := time.Now()
-			if _, err := new(sensitive.Renderer).Render(ctx, in); err != nil {
-				return nil, err
-			}
-			took += time.Since(start)
+	var took time.Duration
+	for range renderings {
+		runtime.GC()
+		start := time.Now()
+		if _, err := new(sensitive.Renderer).Render(ctx, in); err != nil {
+			return 0, err
 		}
-		return sample{"time": int64(took / renderings)}, nil
-	}}
+		took += time.Since(start)
+	}
+	return took / renderings, nil
 }

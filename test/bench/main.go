@@ -77,7 +77,7 @@ func main() {
 	flag.StringVar(&b.kubeconfig, "kubeconfig", "", "`file` that names a throw-away cluster")
 	flag.StringVar(&b.terraform, "terraform", "", "`path` of Terraform or OpenTofu")
 	flag.StringVar(&b.provider, "provider", "", "`directory` of the provider")
-	flag.StringVar(&b.only, "only", "platform,large,slow,failures,trips", "`tables` to measure, among "+tableNames())
+	flag.StringVar(&b.only, "only", "platform,large,slow,failures,growth,trips", "`tables` to measure, among "+tableNames())
 	flag.StringVar(&b.chart, "chart", "", "compare only the charts with one of these `texts` in their names, separated by commas")
 	flag.StringVar(&b.write, "write", "", "`directory` for README.md and benchmarks.svg, with the chosen tables")
 	flag.StringVar(&b.resultsFile, "results", "", "JSON `file` that keeps each run; the runs in it are not measured again")

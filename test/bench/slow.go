@@ -35,7 +35,7 @@ func slowContest() contest {
 The provider evaluates them in both of Terraform's plans, and for two revisions in a change. The values have
 one unknown key, so a create also tries the chart without that key. Each plan runs its two evaluations on two cores.
 The cluster is on the same machine.`,
-		figures: []string{create, plan, change, cpuOf(create), cpuOf(change)},
+		figures: []string{create, plan, change, cpuOf(create), cpuOf(change), privateMemory},
 		sides:   []side{{workload: w, distance: distances[1]}},
 	}
 }

@@ -66,7 +66,14 @@ resource "component" "bench" {
 	}
 	return w, os.CopyFS(filepath.Join(w.path, "chart"), fstest.MapFS{
 		"Chart.yaml": {Data: []byte(chartYAML)},
-		"templates/settings.yaml": {Data: fmt.Appendf(nil, `{{- range until %d }}
+		settingsFile: {Data: settingsTemplate(objects)},
+	})
+}
+
+const settingsFile = "templates/settings.yaml"
+
+func settingsTemplate(objects int) []byte {
+	return fmt.Appendf(nil, `{{- range until %d }}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -75,6 +82,5 @@ metadata:
 data:
   LOG_LEVEL: {{ $.Values.level }}
 {{- end }}
-`, objects)},
-	})
+`, objects)
 }

@@ -92,7 +92,14 @@ func (f *file) insertAfter(end int, text string) {
 // text returns a part of the source with the file's edits and further ones. If an edit lies inside another one,
 // only the outer one is applied: its text is expected to contain the result of the inner one.
 func (f *file) text(part span, more ...edit) string {
-	edits := slices.DeleteFunc(slices.Concat(more, f.edits), func(e edit) bool { return !part.contains(e.span) })
+	var edits []edit
+	for _, planned := range [][]edit{more, f.edits} {
+		for _, e := range planned {
+			if part.contains(e.span) {
+				edits = append(edits, e)
+			}
+		}
+	}
 	slices.SortStableFunc(edits, func(a, b edit) int {
 		bothReplace := a.from < a.to && b.from < b.to
 		if a.from == b.from && bothReplace {

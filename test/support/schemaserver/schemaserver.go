@@ -1,4 +1,4 @@
-// Package schemaserver saves one start of the provider in each command of the CLI.
+// Package schemaserver saves one start of the provider in most commands of the CLI.
 //
 // Terraform first starts the provider only to read its schema, and then once more for each validation, plan and apply.
 // These starts take a third of the stories' time. So a launcher leads the first one of each command to a server in the

@@ -19,7 +19,7 @@ func main() {
 	dir := filepath.Join(filepath.Dir(program), "real")
 
 	// With TLS, the CLI sends a certificate, for which the server has no answer.
-	if os.Getenv("PLUGIN_CLIENT_CERT") != "" || !noteFirstStart(dir) {
+	if os.Getenv("PLUGIN_CLIENT_CERT") != "" || !noteFirstStart() {
 		provider := filepath.Join(dir, filepath.Base(program))
 		log.Fatal(syscall.Exec(provider, append([]string{provider}, os.Args[1:]...), os.Environ()))
 	}
@@ -28,9 +28,9 @@ func main() {
 	}
 }
 
-// noteFirstStart reports whether the parent process has not started a provider before.
-func noteFirstStart(dir string) bool {
-	return os.Mkdir(filepath.Join(dir, fmt.Sprint("started-by-", os.Getppid())), 0o700) == nil
+// noteFirstStart reports whether this is the first start in a command that begins by reading schemas.
+func noteFirstStart() bool {
+	return os.Mkdir(os.Getenv("COMPONENT_TEST_FIRST_START"), 0o700) == nil
 }
 
 // relay connects the CLI to the server, until the CLI closes its connection.

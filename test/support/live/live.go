@@ -70,7 +70,7 @@ func (c *Cluster) Objects(ctx context.Context, namespace, name string) ([]unstru
 	return slices.DeleteFunc(objects, func(object unstructured.Unstructured) bool { return object.GetAnnotations()[ownerID] != owner }), err
 }
 
-// Labelled returns all objects of the cluster that a label selector matches, in the order of their ids.
+// Labelled returns all objects of the cluster that a label selector matches, except for events, in the order of their ids.
 func (c *Cluster) Labelled(ctx context.Context, labels string) ([]unstructured.Unstructured, error) {
 	selector := metav1.ListOptions{LabelSelector: labels}
 	resources, err := c.listable()

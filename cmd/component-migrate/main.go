@@ -75,11 +75,7 @@ func run(args []string, stdout, stderr io.Writer) error {
 	}
 
 	for _, change := range result.Changes {
-		diff, err := change.Diff()
-		if err == nil {
-			_, err = io.WriteString(stdout, diff)
-		}
-		if err != nil {
+		if _, err := stdout.Write(change.Diff()); err != nil {
 			return err
 		}
 	}

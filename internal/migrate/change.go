@@ -5,10 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 
-	"github.com/pmezard/go-difflib/difflib"
+	"github.com/rogpeppe/go-internal/diff"
 )
 
 // A Change is the new content of a file.
@@ -81,23 +79,9 @@ func realPath(path string) (string, error) {
 }
 
 // Diff returns the change in the unified format, for patch -p1 in the directory.
-func (c Change) Diff() (string, error) {
-	lines := func(text string) []string {
-		all := slices.Collect(strings.Lines(text))
-		if last := len(all) - 1; last >= 0 && !strings.HasSuffix(text, "\n") {
-			// The unified format has this marker, without which patch would expect a line break.
-			all[last] += "\n\\ No newline at end of file\n"
-		}
-		return all
-	}
-
-	return difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
-		A:        lines(c.Before),
-		B:        lines(c.After),
-		FromFile: "a/" + c.Name,
-		ToFile:   "b/" + c.Name,
-		Context:  3,
-	})
+func (c Change) Diff() []byte {
+	// Unlike difflib, this package stays fast if many blocks have equal lines.
+	return diff.Diff("a/"+c.Name, []byte(c.Before), "b/"+c.Name, []byte(c.After))
 }
 
 // Write writes all changes. It prepares every file before it replaces the first one, so that a full disk

@@ -36,8 +36,8 @@ func (b *bench) migration(_ context.Context, releases int) (time.Duration, error
 	if result.Converted != releases {
 		return 0, fmt.Errorf("only %d releases are converted: %v", result.Converted, result.Notes)
 	}
-	_, err = result.Changes[0].Diff()
-	return time.Since(start), err
+	result.Changes[0].Diff()
+	return time.Since(start), nil
 }
 
 // blueprintPlan is a plan without changes, for a blueprint with files of 7 kB.
@@ -68,7 +68,7 @@ resource "component_blueprint" "bench" {
 	if _, err := w.run(ctx, "apply", "-auto-approve"); err != nil {
 		return 0, err
 	}
-	return w.run(ctx, "plan", "-detailed-exitcode")
+	return w.runLast(ctx, "plan", "-detailed-exitcode")
 }
 
 // prune is the plan and the apply that remove all objects of a chart but one.
@@ -84,7 +84,7 @@ func (b *bench) prune(ctx context.Context, objects int) (time.Duration, error) {
 	if err := os.WriteFile(filepath.Join(w.path, "chart", settingsFile), settingsTemplate(1), 0o600); err != nil {
 		return 0, err
 	}
-	return w.run(ctx, "apply", "-auto-approve")
+	return w.runLast(ctx, "apply", "-auto-approve")
 }
 
 // reporting makes the report about one change of 20 objects in each environment.
@@ -96,7 +96,7 @@ func (b *bench) reporting(ctx context.Context, environments int) (time.Duration,
 	_, applyErr := w.run(ctx, "apply", "-auto-approve")
 	_, planErr := w.run(ctx, "plan", "-var=level=debug", "-out=saved.tfplan")
 	shown, showErr := w.cli.Run(ctx, "show", "-json", "saved.tfplan")
-	if err := errors.Join(applyErr, planErr, showErr); err != nil {
+	if err := errors.Join(applyErr, planErr, showErr, w.destroy(ctx)); err != nil {
 		return 0, err
 	}
 

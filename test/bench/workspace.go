@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -46,6 +47,18 @@ func (w *workspace) run(ctx context.Context, command string, args ...string) (ti
 		return 0, fmt.Errorf("terraform %s: %w", command, err)
 	}
 	return took, nil
+}
+
+// runLast is like [workspace.run], and then destroys the configuration.
+func (w *workspace) runLast(ctx context.Context, command string, args ...string) (time.Duration, error) {
+	took, err := w.run(ctx, command, args...)
+	return took, errors.Join(err, w.destroy(ctx))
+}
+
+// destroy leaves the cluster empty for the next measurement.
+func (w *workspace) destroy(ctx context.Context) error {
+	_, err := w.run(ctx, "destroy", "-auto-approve")
+	return err
 }
 
 const chartYAML = "apiVersion: v2\nname: bench\nversion: 1.0.0\n"

@@ -249,12 +249,16 @@ var wordOfAddress = regexp.MustCompile(`[\p{L}\p{N}-]+`)
 // shortNames returns the words in which some addresses differ, such as "prod" for module.shop["prod"].component.web. It
 // returns the addresses if those words do not tell them apart.
 func shortNames(addresses []string) []string {
+	wordsOf := func(address string) []string { return wordOfAddress.FindAllString(address, -1) }
+	common := wordsOf(addresses[0])
+	for _, address := range addresses[1:] {
+		own := wordsOf(address)
+		common = slices.DeleteFunc(common, func(word string) bool { return !slices.Contains(own, word) })
+	}
+
 	names := make([]string, len(addresses))
 	for i, address := range addresses {
-		words := slices.DeleteFunc(wordOfAddress.FindAllString(address, -1), func(word string) bool {
-			lacksWord := func(other string) bool { return !slices.Contains(wordOfAddress.FindAllString(other, -1), word) }
-			return !slices.ContainsFunc(addresses, lacksWord)
-		})
+		words := slices.DeleteFunc(wordsOf(address), func(word string) bool { return slices.Contains(common, word) })
 		names[i] = strings.Join(words, ".")
 		if names[i] == "" || slices.Contains(names[:i], names[i]) {
 			return addresses

@@ -14,6 +14,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -55,17 +56,22 @@ const manyNamespaces = 4
 // it has left a PVC, and those that it has left itself.
 func OfOwner(ctx context.Context, s *session.Access, owner component.Owner, namespaces []string) Found {
 	search := newSearch(s, s.OwnerLabels().LeftSelector(owner))
-	search.listAll(ctx, append(clusterTypes(), cluster.PVCType), []string{""})
+	known := sets.New(namespaces...).Delete("")
+	var lists parallel.WaitGroup
+	lists.Go(func() { search.listAll(ctx, append(clusterTypes(), cluster.PVCType), []string{""}) })
+	lists.Go(func() { search.listBuiltins(ctx, sets.List(known)) })
+	lists.Wait()
 
-	namespaces = slices.Clone(namespaces)
+	all := known.Clone()
 	for id := range search.labelled {
-		namespaces = append(namespaces, id.Namespace)
 		if id.GroupKind() == object.NamespaceKind {
-			namespaces = append(namespaces, id.Name)
+			all.Insert(id.Name)
+		} else if id.Namespace != "" {
+			all.Insert(id.Namespace)
 		}
 	}
-	slices.Sort(namespaces)
-	search.inNamespaces(ctx, slices.DeleteFunc(slices.Compact(namespaces), func(name string) bool { return name == "" }))
+	search.listBuiltins(ctx, sets.List(all.Difference(known)))
+	search.listControllers(ctx, sets.List(all))
 
 	found := search.found()
 	found.Labelled = slices.DeleteFunc(found.Labelled, func(o Object) bool { return !s.OwnerLabels().IsLeftBy(o.Metadata, owner) })
@@ -79,7 +85,8 @@ func In(ctx context.Context, s *session.Access, namespace string) Found {
 	if namespace == "" {
 		search.listAll(ctx, clusterTypes(), []string{""})
 	}
-	search.inNamespaces(ctx, []string{namespace})
+	search.listBuiltins(ctx, []string{namespace})
+	search.listControllers(ctx, []string{namespace})
 	return search.found()
 }
 
@@ -110,15 +117,18 @@ func clusterTypes() []object.Type {
 	return []object.Type{cluster.NamespaceType, cluster.BuiltinType(object.VolumeKind), cluster.BuiltinType(object.CRDKind)}
 }
 
-// inNamespaces searches the namespaced kinds.
-func (s *search) inNamespaces(ctx context.Context, namespaces []string) {
+// listBuiltins searches the built-in kinds that have a namespace.
+func (s *search) listBuiltins(ctx context.Context, namespaces []string) {
 	// The PVCs and StatefulSets of a custom resource have no label, but tell its kind. So these lists have no selector.
 	var lists parallel.WaitGroup
 	lists.Go(func() { s.list(ctx, cluster.PVCType, namespaces, "") })
 	lists.Go(func() { s.list(ctx, cluster.BuiltinType(object.StatefulSetKind), namespaces, "") })
 	lists.Go(func() { s.list(ctx, cluster.BuiltinType(object.SecretKind), namespaces, s.selector) })
 	lists.Wait()
+}
 
+// listControllers searches the custom kinds that the earlier lists have shown.
+func (s *search) listControllers(ctx context.Context, namespaces []string) {
 	var custom []object.Type
 	for kind := range s.controllers {
 		// A kind that is not served has no objects.

@@ -1,6 +1,7 @@
 package display
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -48,5 +49,31 @@ func TestViewHidesTheKeyOfAnItemAtAnyIndex(t *testing.T) {
 	got := view.FieldDifferences(set, parsed(t, "users: [{name: a}, {name: hunter2}]"), parsed(t, "users: [{name: a}]"))
 	if diff := cmp.Diff([]string{`     .users[(sensitive)]: {"name":"(sensitive)"} -> (removed)`}, got); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestViewComparesCRDs(t *testing.T) {
+	definition := func(scope, version string) string {
+		return "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, spec: {scope: " + scope +
+			", versions: [{name: v1, " + version + "}]}}"
+	}
+	const text, number = "schema: {type: string}", "schema: {type: number}"
+	for name, test := range map[string]struct{ after, want string }{
+		"equal ones have no line":             {definition("Cluster", text), ""},
+		"a field beside equal versions shows": {definition("Namespaced", text), ".spec.scope:"},
+		"another schema shows":                {definition("Cluster", number), ".spec.versions"},
+		"a field beside an equal schema":      {definition("Cluster", text+", served: true"), ".spec.versions"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			live := parsed(t, definition("Cluster", text))
+			view := ViewOf(component.OwnerLabels{}, &decide.Change{Want: &component.Want{}})
+			got := strings.TrimSpace(strings.Join(view.Differences(live, parsed(t, test.after)), "\n"))
+			if !strings.HasPrefix(got, test.want) || (got == "") != (test.want == "") {
+				t.Errorf("got %q, want a line about %q", got, test.want)
+			}
+			if diff := cmp.Diff(parsed(t, definition("Cluster", text)), live); diff != "" {
+				t.Errorf("the live object has changed: %s", diff)
+			}
+		})
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 const (
 	acceptanceEnv = "TF_ACC"
+	briefEnv      = "COMPONENT_TEST_BRIEF"
 	longEnv       = "COMPONENT_TEST_LONG"
 	seedEnv       = "COMPONENT_TEST_SEED"
 	strictEnv     = "COMPONENT_TEST_STRICT"
@@ -43,6 +44,19 @@ func Long(tb testing.TB) {
 	}
 }
 
+// isBrief reports whether the run has a time limit into which not all stories fit.
+func isBrief() bool {
+	return os.Getenv(briefEnv) != ""
+}
+
+// Slow skips a story, or one of its cases, in a brief run.
+func Slow(tb testing.TB) {
+	tb.Helper()
+	if isBrief() {
+		tb.Skip("is slow: run make testacc, without " + briefEnv)
+	}
+}
+
 // Program returns the path of a program on the PATH. Without it, the test ends as [Missing] says.
 func Program(tb testing.TB, name string) string {
 	tb.Helper()
@@ -66,13 +80,17 @@ func Missing(tb testing.TB, reason string) {
 	tb.Skip(reason)
 }
 
-// Seeds returns the seeds of a random test. Every run has the fixed ones, so that its result depends only on the code.
-// The long run adds new ones, until there are as many as long says. COMPONENT_TEST_SEED selects one seed instead.
+// Seeds returns the seeds of a random test. A run has the fixed ones, so that its result depends only on the code.
+// A brief run has only the first. The long run adds new ones, until there are as many as long says.
+// COMPONENT_TEST_SEED selects one seed instead.
 func Seeds(long int, fixed ...uint64) []uint64 {
 	if given, err := strconv.ParseUint(os.Getenv(seedEnv), 10, 64); err == nil {
 		return []uint64{given}
 	}
 	seeds := slices.Clone(fixed)
+	if isBrief() {
+		return seeds[:min(1, len(seeds))]
+	}
 	for next := rand.Uint64N(1_000_000_000); IsLong() && len(seeds) < long; next++ {
 		seeds = append(seeds, next)
 	}

@@ -25,12 +25,14 @@ func TestNeeds(t *testing.T) {
 		"an acceptance test is skipped otherwise": {Acceptance, longEnv, "skipped"},
 		"a long test runs on request":             {Long, longEnv, ""},
 		"a strict run is not a long one":          {Long, strictEnv, "skipped"},
+		"a slow story runs by default":            {Slow, acceptanceEnv, ""},
+		"a brief run skips a slow story":          {Slow, briefEnv, "skipped"},
 		"a missing program skips":                 {absent, acceptanceEnv, "skipped"},
 		"a missing program fails a strict run":    {absent, strictEnv, "failed"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			for _, variable := range []string{acceptanceEnv, longEnv, strictEnv, tierEnv} {
+			for _, variable := range []string{acceptanceEnv, briefEnv, longEnv, strictEnv, tierEnv} {
 				t.Setenv(variable, "")
 			}
 			t.Setenv(test.set, "1")
@@ -95,11 +97,17 @@ func TestTierThatIsNamedTooLateFails(t *testing.T) {
 }
 
 func TestSeeds(t *testing.T) {
+	t.Setenv(briefEnv, "")
 	t.Setenv(longEnv, "")
 	t.Setenv(seedEnv, "")
 	if got := Seeds(5, 1, 2); !slices.Equal(got, []uint64{1, 2}) {
 		t.Errorf("a normal run has the seeds %v", got)
 	}
+	t.Setenv(briefEnv, "1")
+	if got := Seeds(5, 1, 2); !slices.Equal(got, []uint64{1}) {
+		t.Errorf("a brief run has the seeds %v", got)
+	}
+	t.Setenv(briefEnv, "")
 	t.Setenv(longEnv, "1")
 	if got := Seeds(5, 1, 2); len(got) != 5 || !slices.Equal(got[:2], []uint64{1, 2}) {
 		t.Errorf("a long run has the seeds %v", got)

@@ -19,6 +19,7 @@ import (
 // A chart of our own has the life of the public charts under each circumstance. It waits for its workloads, and its users have
 // only the role admin, or the Roles that the guide prints.
 func TestAccLifeUnderCircumstances(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	seeds := testneed.Seeds(2, 1)
 	seed := seeds[len(seeds)-1]

@@ -27,6 +27,7 @@ var sampledLives = map[string]string{"podinfo": "prod", "bitnami-postgresql": "d
 //
 // A comment with "Difference" marks each exception, which the guides state. COMPONENT_TEST_SEED repeats a run.
 func TestAccHelmReleaseOfTheCorpus(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	charts, seeds := corpusSetups(t), testneed.Seeds(2, 1)
 	seed, names := seeds[len(seeds)-1], slices.Sorted(maps.Keys(sampledLives))

@@ -14,6 +14,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const (
@@ -86,6 +88,7 @@ type platformStory struct {
 
 // Each change of a whole platform goes through the scripts of the shipped pipeline.
 func TestAccLifeOfAPlatformInThePipeline(t *testing.T) {
+	testneed.Slow(t)
 	p := &platformStory{story: newStory(t, "platform")}
 	p.installWithHelm()
 	p.takeOver()

@@ -11,6 +11,7 @@ import (
 
 	"oras.land/oras-go/v2/registry/remote"
 
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
 
@@ -121,6 +122,7 @@ func TestAccRecipeForANamespaceThatExists(t *testing.T) {
 }
 
 func TestAccRecipesForTheDaysAfter(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "recipes")
 	s.files(databaseChart)
 	s.chart()

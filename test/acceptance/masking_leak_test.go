@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"filippo.io/age"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // channels is a component with every way that a secret can take, each with a value of its own.
@@ -130,6 +132,7 @@ func TestAccComponentNoChannelLeaks(t *testing.T) {
 
 // A plan of a thousand objects of which two change is a page, not a book.
 func TestAccComponentTwoOfAThousand(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "thousand")
 	s.file("main.tf", `
 locals {

@@ -38,6 +38,7 @@ metadata: {name: {{ .Release.Name }}}
 
 // A remote run gets only the packed configuration, so the provider must be in it.
 func TestAccRemoteRun(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "remote")
 	service := s.remoteService()
 	s.makeNamespace()

@@ -8,9 +8,11 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 func TestAccBlueprintsGuide(t *testing.T) {
+	testneed.Slow(t)
 	w := newWalkthrough(t, "modules", "blueprint", "team")
 	w.file("main.tf", w.code(`resource "component_blueprint"`)+w.code("each.value"))
 	w.quote("blueprints-create", ` *Order:\n( *wave .*\n)+`, w.apply())
@@ -55,6 +57,7 @@ kubectl --namespace NAMESPACE-yellow create rolebinding admin --clusterrole admi
 
 // The component in the cluster eu gets a setting that only the main cluster has.
 func TestAccBlueprintsGuideWithClusters(t *testing.T) {
+	testneed.Slow(t)
 	w := newWalkthrough(t, "modules", "blueprint", "team")
 	w.runKubectl(`
 kubectl create namespace NAMESPACE-platform

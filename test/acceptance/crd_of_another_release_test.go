@@ -3,10 +3,13 @@ package acceptance
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // A team has moved its operator, while a helm_release still has the CRDs. Both get their next version.
 func TestAccAdvisedTargetForTheCRDsOfAHelmRelease(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "release-crd")
 	s.configureHelm("helm.tf")
 	s.files(minimalChart + `

@@ -37,6 +37,7 @@ const repetitions = 20
 // A definition and its instance come in one first apply, also when twenty components bring
 // theirs at the same time.
 func TestAccComponentDefinitionAndInstance(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "together")
 	s.file("gadget.yaml", gadget)
 	s.file("main.tf", fmt.Sprintf(`

@@ -24,6 +24,7 @@ func TestAccAdvisedRemovedBlock(t *testing.T) {
 // A deletion that hangs says what keeps the objects, also inside a namespace, and goes on when it
 // is asked for again.
 func TestAccComponentHangingDeletion(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "hanging")
 	s.files(`
 -- manifests/app.yaml --

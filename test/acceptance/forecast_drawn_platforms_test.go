@@ -19,6 +19,7 @@ import (
 
 // Components and the real helm_release install, change and destroy the same random charts, with the same result.
 func TestAccDrawnPlatforms(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	for _, seed := range testneed.Seeds(100, 1, 2, 3) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { drawPlatform(seed).live(newStory(t, "drawn")) })
@@ -27,6 +28,7 @@ func TestAccDrawnPlatforms(t *testing.T) {
 
 // The same holds during a migration, while a helm_release still installs what the components ask for.
 func TestAccDrawnPlatformsBesideHelm(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	for _, seed := range testneed.Seeds(50, 1, 2) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { drawPlatform(seed).halfMigrated().live(newStory(t, "drawn")) })

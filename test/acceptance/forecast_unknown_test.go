@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // A value that is known only at apply leaves the objects open, and says so.
@@ -104,6 +106,7 @@ resource "terraform_data" "input" {
 
 // Where the cluster is comes to be known at apply. The plan makes do without.
 func TestAccComponentUnknownCluster(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	tests := map[string]struct{ kubernetes, golden string }{
 		"the path of the kubeconfig": {golden: "unknown-kubeconfig", kubernetes: `config_path = terraform_data.cluster.output.config_path`},

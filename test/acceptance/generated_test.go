@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // generatingChart generates a password, a certificate, and a token that it looks up once it exists.
@@ -102,6 +104,7 @@ func TestAccGeneratedValues(t *testing.T) {
 // A component that takes over a Helm release keeps the passwords and certificates that Helm has
 // generated.
 func TestAccGeneratedValuesOfAHelmRelease(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "generatedhelm")
 	s.files(generatingChart)
 	s.install(filepath.Join(s.path, "chart"), "web", nil)

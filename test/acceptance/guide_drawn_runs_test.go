@@ -18,6 +18,7 @@ import (
 // Drawn runs end alike as ordinary commands and in terraform test, and leave the same objects. The draw has none of the
 // differences of [TestAccWhatDiffersInATest].
 func TestAccDrawnRunsOfATest(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	for _, seed := range testneed.Seeds(60, 1, 2, 3, 4) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

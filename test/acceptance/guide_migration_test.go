@@ -3,10 +3,13 @@ package acceptance
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // One release follows the guide "Migrate from helm_release" there and back. Its output comes from here.
 func TestAccMigrationOfTheGuides(t *testing.T) {
+	testneed.Slow(t)
 	m := newMigration(t, helmProvider3)
 	m.namespace = "shop" + m.suffix
 	m.data.namespace = m.namespace

@@ -65,6 +65,7 @@ const (
 // The module of the guide is tested, feeds a second module, gets a new password, and is renamed.
 func TestAccLifeOfAModule(t *testing.T) {
 	testneed.In(t, testneed.CLIs)
+	testneed.Slow(t)
 	s := moduleOfTheGuide(t)
 	s.replace("shops.tf", "    staging    = { replicas = 1 }\n", "")
 	s.testModuleOfTheGuide()

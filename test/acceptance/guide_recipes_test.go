@@ -60,6 +60,7 @@ const (
 )
 
 func TestAccRecipesForLabelsAndVolumes(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "recipes")
 	s.files(databaseChart)
 	s.file("namespace.tf", s.recipe("helm-charts", "Label a chart's namespace"))

@@ -1,6 +1,10 @@
 package acceptance
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
 
 // These stories follow "Rename without an outage" in the reference of the resource.
 
@@ -17,6 +21,7 @@ func (s *story) beginRename(arguments ...string) {
 }
 
 func TestAccRenameWithoutAnOutage(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "rename-steps")
 	s.files(shop + `
 -- manifests/annotated.yaml --

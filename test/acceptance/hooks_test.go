@@ -3,11 +3,14 @@ package acceptance
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // A hook runs whenever the component changes, and the plan says so: the Job is
 // deleted and recreated although nothing in it changes.
 func TestAccComponentHookRunsAgain(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "hooks")
 	s.files(minimalChart + `
 -- chart/templates/app.yaml --

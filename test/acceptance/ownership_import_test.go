@@ -214,6 +214,7 @@ stringData: {password: "{{ .password }}"}
 
 // Without a record the objects are found by their labels.
 func TestAccComponentImportByLabel(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "bylabel")
 	s.files(shop)
 	s.component()

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // minimalRefresh gives a plan the order of requests that terraform plan -minimal-refresh has for a changed resource:
@@ -71,6 +73,7 @@ func (s *story) planWithMinimalRefresh(args ...string) {
 }
 
 func TestAccReplacementIsPlannedBeforeAndAfterItsRefresh(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	const neverReady = `{apiVersion: v1, kind: ConfigMap, metadata: {name: gate,
   annotations: {terraform-provider-component/ready-when: "false"}}}`

@@ -3,10 +3,13 @@ package acceptance
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // The revision counts changes of what the source renders, and nothing else.
 func TestAccComponentRevision(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "revision")
 	s.files(release)
 	s.chart()

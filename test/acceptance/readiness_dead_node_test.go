@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const chartOnTwoNodes = `
@@ -47,6 +48,7 @@ spec: {template: {spec: {nodeName: dead, restartPolicy: Never, containers: [{nam
 
 // The story has its own cluster, because a further Node affects all DaemonSets.
 func TestAccADeadNodeBlocksOnlyWhatDependsOnIt(t *testing.T) {
+	testneed.Slow(t)
 	const (
 		onDeadNode = "(node dead)"
 		impatient  = `ready_timeout = "4s"`

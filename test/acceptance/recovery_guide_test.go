@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/support/backup"
 )
 
@@ -121,6 +122,7 @@ func (r *recovery) recovers(jobs string) (said string) {
 }
 
 func TestAccRecoveryInANewCluster(t *testing.T) {
+	testneed.Slow(t)
 	r := newRecovery(t)
 	r.file("chart/templates/former.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: former}}")
 	r.file("chart/templates/job.yaml", `{apiVersion: batch/v1, kind: Job, metadata: {name: regular},
@@ -154,6 +156,7 @@ func TestAccRecoveryInANewCluster(t *testing.T) {
 }
 
 func TestAccRecoveryOfDifferentAges(t *testing.T) {
+	testneed.Slow(t)
 	r := newRecovery(t)
 	r.installAndBackUp()
 	olderState, err := os.ReadFile(filepath.Join(r.path, "terraform.tfstate"))
@@ -187,6 +190,7 @@ func TestAccRecoveryOfDifferentAges(t *testing.T) {
 }
 
 func TestAccRecoveryAfterAnEarlyApply(t *testing.T) {
+	testneed.Slow(t)
 	r := newRecovery(t)
 	r.installAndBackUp()
 
@@ -261,6 +265,7 @@ func TestAccRecoveryOfATargetNamespace(t *testing.T) {
 }
 
 func TestAccRecoveryWithoutABackup(t *testing.T) {
+	testneed.Slow(t)
 	r := newRecovery(t)
 	r.file("chart/templates/role.yaml", "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: NAMESPACE}}")
 	r.apply()

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // templatedSource has one template, and files that only look like templates.
@@ -45,6 +47,7 @@ data:
 // Only what is marked as a template is evaluated, everything else reaches the cluster byte for
 // byte; what is not defined is an error that names file and line.
 func TestAccComponentTemplates(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "b46")
 	s.makeNamespace()
 	s.create(map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "given"},

@@ -6,6 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const numbers = minimalChart + `
@@ -34,6 +36,7 @@ spec: {big: 9007199254740993}
 // Numbers and texts reach a chart as they reach it with Helm, whether values come from HCL
 // or from YAML; what a template prints reaches the cluster with all digits.
 func TestAccComponentExactValues(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	tests := map[string]string{
 		"HCL": `values = {

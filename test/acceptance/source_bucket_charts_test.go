@@ -9,11 +9,13 @@ import (
 
 	"helm.sh/helm/v3/pkg/repo"
 
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/servers/bucket"
 )
 
 // Releases from both clouds are taken over and upgraded, and further components are installed beside them.
 func TestAccChartsInBuckets(t *testing.T) {
+	testneed.Slow(t)
 	m := newMigration(t, helmProvider3)
 	buckets := t.TempDir()
 	amazon, google := httptest.NewServer(bucket.Cloud{Folder: buckets}), httptest.NewServer(bucket.Cloud{Folder: buckets, Google: true})

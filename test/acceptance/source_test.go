@@ -2,11 +2,14 @@ package acceptance
 
 import (
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // Another source that gives the same objects is an update that writes none of them, and after which
 // nothing is left to do.
 func TestAccComponentAnotherSourceOfTheSameObjects(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "source")
 	const app = `
 apiVersion: v1

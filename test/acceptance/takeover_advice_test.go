@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 func TestAccAdvisedAdoptionFromAHelmRelease(t *testing.T) {
@@ -58,6 +60,7 @@ func TestAccAdvisedImportOfAReleaseWithoutAName(t *testing.T) {
 }
 
 func TestAccAdvisedHelmCommands(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	served := t.TempDir()
 	publish(t, served, "1.0.0")

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // A moved block looks for the release in the main cluster. Whatever it finds there, the error has the blocks that work.
 func TestAccAdvisedMoveIntoANamedCluster(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "moved-named")
 	s.files(minimalChart)
 	s.file("chart/templates/page.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: page}}")

@@ -74,6 +74,7 @@ func TestAccReturnGuideKeepsAGeneratedPassword(t *testing.T) {
 
 // Helm renders without post_build, and begins at revision 1.
 func TestAccReturnGuideSaysWhatHelmRendersDifferently(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	const page = "ConfigMap/NAMESPACE/page"
 	for name, test := range map[string]struct{ arguments, options, level string }{
@@ -105,6 +106,7 @@ func TestAccReturnGuideSaysWhatHelmRendersDifferently(t *testing.T) {
 }
 
 func TestAccReturnGuideUndoesATakeover(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	const broken = `values = [yamlencode({ tag = "broken" })]`
 	for name, upgradeFailed := range map[string]bool{"of a deployed release": false, "of a failed upgrade": true} {

@@ -108,6 +108,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: migrate, imag
 
 // A release that failed is taken over as it is. One that is not there, or was uninstalled, is not.
 func TestAccHelmReleaseFailed(t *testing.T) {
+	testneed.Slow(t)
 	s := newStory(t, "helmfailed")
 	s.files(shopChart)
 	chart := filepath.Join(s.path, "chart")
@@ -234,6 +235,7 @@ func halfTaken(t *testing.T, name string) *story {
 // A takeover that fails in the middle has lost nothing: the records of Helm are there until the component is Ready, and
 // Helm deletes nothing.
 func TestAccHelmReleaseNotReady(t *testing.T) {
+	testneed.Slow(t)
 	s := halfTaken(t, "helmstuck")
 	objects := s.uids(shopIDs[:5]...)
 	if err := s.uninstall("web"); err != nil {

@@ -3,10 +3,13 @@ package acceptance
 import (
 	"fmt"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // Terraform destroys before it updates, so a dependent has to drop its dependency in an apply of its own.
 func TestAccDependentIsAppliedFirst(t *testing.T) {
+	testneed.Slow(t)
 	acceptance(t)
 	block := func(address, name, more string) string {
 		return fmt.Sprintf(`

@@ -55,6 +55,7 @@ func (s *story) operateDatabases() {
 // needs the address and the password. Conditions, dependencies and objects of others hold it back.
 func TestAccComponentValuesFlow(t *testing.T) {
 	testneed.In(t, testneed.LongRaces)
+	testneed.Slow(t)
 	s := newStory(t, "flow")
 	s.files(`
 -- database/database.yaml --

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // recordedStory is a story that was run on component-operator, in the words of
@@ -149,6 +151,7 @@ func recordedStories(t *testing.T) []recordedStory {
 // TestRecorded plays the stories of component-operator through the engine. The
 // cluster must end as it did there, step by step, but for the differences.
 func TestRecorded(t *testing.T) {
+	testneed.Slow(t)
 	stories, err := translate(recordedStories(t), differences)
 	if err != nil {
 		t.Fatal(err)

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"sync/atomic"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // together is how many stories are played at the same time: most of a story is
@@ -56,6 +58,7 @@ func playAll(t *testing.T, what string, stories []story) {
 
 // TestStories plays our own stories.
 func TestStories(t *testing.T) {
+	testneed.Slow(t)
 	files, err := filepath.Glob(filepath.Join("stories", "*.yaml"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("there are no stories: %v", err)

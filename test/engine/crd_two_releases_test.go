@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // twoReleasesWithOneCRD installs a chart with crds/ twice, and imports both releases. Each has its own process.
@@ -27,6 +28,7 @@ func (s helmRelease) wantQueuesOwnedBy(owner helmRelease) {
 }
 
 func TestTheSecondOfTwoReleasesFindsItsCRD(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	t.Run("and shares it", func(t *testing.T) {
 		first, second := twoReleasesWithOneCRD(t)

@@ -7,6 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // The guide "Rename, stop and delete" names the workloads that users must scale to zero themselves before a rename.
@@ -85,6 +86,7 @@ func loginOf(name string) string {
 
 // A hurried user keeps the data as advised, upgrades, and only then notices that the new database is empty.
 func TestTheAdviceOfARenameLeavesNoSecondServer(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	const claim = "data-db-0"
 	for name, former := range map[string]string{

@@ -18,6 +18,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const (
@@ -327,6 +328,7 @@ func TestADestroyDoesNotWaitForThePodsOfAStatefulSet(t *testing.T) {
 }
 
 func TestAnErrorSaysThatADeletedWorkloadIsDown(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	const brief = 3 * time.Second
 	server := uploadsClaim + serverOn("db", "uploads")

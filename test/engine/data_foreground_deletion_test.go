@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // olderThanItsPolicy applies a server, and then lets admission deny each update of it. The story's next manifest
@@ -53,6 +54,7 @@ spec: {policyName: NAMESPACE, validationActions: [Deny]}
 const beyondPatience = 8 * time.Second
 
 func TestAPolicyBlocksNoDeletionInTheForeground(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	outlasts := func(s *story) string {
 		s.component.ReadyTimeout = beyondPatience

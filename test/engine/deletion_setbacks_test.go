@@ -1,9 +1,14 @@
 package engine_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
 
 // Whatever happens during a prune, its objects leave the component, or the error says why not and the next apply goes on.
 func TestAPruneMeetsASetback(t *testing.T) {
+	testneed.Slow(t)
 	ordinary := []setback{{editedByOthers, 1}, {deletedByOthers, 1}, {replacedByOthers, 1}, {deletionsFail, 1}}
 	withSetbacks(t, ordinary, func(r *rig, m *troublemaker) {
 		const orphan = "ConfigMap/NAMESPACE/orphan"

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 func TestAPruneLeavesAMountedClaim(t *testing.T) {
@@ -122,6 +123,7 @@ var needsOptions = strings.NewReplacer(
 ).Replace(withPodSpec(workload("Deployment", "shop", ""), "serviceAccountName: runner"))
 
 func TestAPruneLeavesWhatTheNextPodNeeds(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	const options = "ConfigMap/NAMESPACE-own/options"
 	whole := ownNamespace + strings.Join([]string{

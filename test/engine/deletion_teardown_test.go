@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const busyChild, itsRelease = "Gadget.GROUP/NAMESPACE-own/child", "Gadget.GROUP/NAMESPACE-own/release"
@@ -32,6 +33,7 @@ func (s *story) whenWaiting(do func()) {
 }
 
 func TestATeardownWaitsForFinalizersBeforeItRefuses(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	destroy := func(s *story) error { return s.destroy() }
 	prune := func(s *story) error {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const leavingScaler = "HorizontalPodAutoscaler.autoscaling/web"
@@ -33,6 +34,7 @@ func (a autoscaled) scalesLast() {
 }
 
 func TestALeavingAutoscalerOfKubernetes(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	for name, failsFirst := range map[string]bool{"in one apply": false, "after a failed apply": true} {
 		t.Run(name, func(t *testing.T) {

@@ -4,6 +4,8 @@ import (
 	"encoding/base64"
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // signedByKeylessCA has a certificate in a Secret. Like a webhook, the ConfigMap has its CA without the key.
@@ -44,6 +46,7 @@ func TestACAWithItsKeySignsALostCertificate(t *testing.T) {
 }
 
 func TestATakeoverRestoresMissingObjectsFromTheManifestOfHelm(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	for name, test := range map[string]struct{ login, lost string }{
 		"the CA is missing":           {databaseLogin, "ConfigMap/ca"},

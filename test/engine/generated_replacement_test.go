@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // lookedUpLogin is a Secret whose password the chart reads back, as that of Grafana does.
@@ -20,6 +21,7 @@ data:
 `
 
 func TestAReplacementPlansTheSameAfterItsDeletion(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	const (
 		unlessLogin = `{{ if not (lookup "v1" "Secret" .Release.Namespace "login") }}`

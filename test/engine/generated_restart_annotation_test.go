@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // restartingChart has a Deployment that mounts a setting, and whose pods have an annotation. Without that, a mounted
@@ -22,6 +24,7 @@ data: {password: "{{ b64enc $password }}"}
 }
 
 func TestARandomAnnotationRestartsPodsForANewConfiguration(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	for annotation, restarts := range map[string]bool{
 		"randAlphaNum 5": true, "randAlpha 12 | lower": true, "now": true,

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // These stories follow the guides about migrating. No controller runs: each formerTool has the rule
@@ -291,6 +292,7 @@ func (d departure) begin(t *testing.T) handover {
 }
 
 func TestTheGuidesStepsKeepWhatAFormerToolHasDeployed(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	for name, d := range departures() {
 		t.Run(name, func(t *testing.T) {

@@ -27,6 +27,7 @@ import (
 //
 // A comment with "Difference" names each documented exception. COMPONENT_TEST_SEED repeats one chart.
 func TestTheWorkOfHooksStaysAsInHelm(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	helm := testneed.Program(t, "helm3")
 	for _, seed := range testneed.Seeds(200, 31, 36, 43, 126, 158, 167, 177, 182, 204, 214, 324) {

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // outlivingHook is an upgrade whose apply has ended while its post- hook runs. The test does the work of that hook.
@@ -104,6 +105,7 @@ func (s outlivingHook) wantSecondRun() {
 }
 
 func TestARetryKeepsTheWorkOfAHookThatHasOutlivedItsApply(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	for name, isKilled := range map[string]bool{"killed": true, "interrupted": false} {
 		t.Run(name+", and the hook has ended", func(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 func TestAKeptEditOutlivesAFailedApply(t *testing.T) {
@@ -40,6 +41,7 @@ func TestAKeptEditOutlivesAKilledApply(t *testing.T) {
 }
 
 func TestARepairOfAnEditedObjectRunsTheHookAgain(t *testing.T) {
+	testneed.Slow(t)
 	s := withEnforcingHook(t, errandWebhook)
 	s.deploy(1)
 
@@ -202,6 +204,7 @@ func TestTheEditsOfHooksSurviveARecordThatDoesNotNoteThem(t *testing.T) {
 }
 
 func TestTheEditOfAHooksProgramSurvivesARecordThatDoesNotNoteIt(t *testing.T) {
+	testneed.Slow(t)
 	s := newErrandStory(t, errandSecret)
 	s.addHook(s.target.hook(afterEachDeployment, "get, update"), func(hookAccount) error {
 		s.editAs("kube-webhook-certgen", s.target.id, `{"data": {"gate": "`+s.target.closed+`"}}`)

@@ -28,6 +28,7 @@ import (
 // The overview of an upgrade of a public chart is short, and agrees with what "helm template" renders. The details
 // have all that the apply changes.
 func TestOverviewOfPublicUpgrades(t *testing.T) {
+	testneed.Slow(t)
 	folder, helm := testcorpus.Versions(t), testneed.Program(t, "helm3")
 	t.Parallel()
 	r := &rig{T: t, wire: &wire{}, kubeconfig: testcluster.Start(t)}

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // A laggingOperator replays the status that a real operator writes for one kind.
@@ -50,6 +52,7 @@ func reportAsPrometheusOperator(r *rig, healthy bool) {
 
 // The real groups of these operators would disturb other tests.
 func TestAnUpdateIsNotReadyOnAFormerStatus(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	shared := newRigInOwnCluster(t)
 	guide, err := os.ReadFile("../../templates/guides/waves-and-readiness.md.tmpl")

@@ -15,6 +15,7 @@ import (
 
 // TestHistoriesOfRecovery draws what happens to a chart with a volume. Its checks know only the cluster.
 func TestHistoriesOfRecovery(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	for _, seed := range testneed.Seeds(50, 1, 2, 3, 4, 5, 6) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {

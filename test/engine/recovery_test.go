@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/internal/threat"
 	"github.com/kubewave/terraform-provider-component/test/support/backup"
 )
@@ -51,6 +52,7 @@ func (s *story) restoreWarning() string {
 }
 
 func TestWhatKeepsAComponentInstalledWithoutItsRecord(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		manifests string
@@ -177,6 +179,7 @@ func TestAReplacementWithoutTheRecord(t *testing.T) {
 }
 
 func TestTheWarningToRestoreFirst(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	t.Run("nothing is left", func(t *testing.T) {
 		s := installedServer(t, serverChart{statefulSet: true})

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 func scaledObject(name, target, annotations string) string {
@@ -27,6 +28,7 @@ func (r *rig) pauses(names ...string) map[string]string {
 }
 
 func TestAStopPausesKEDA(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	const pause = "autoscaling.keda.sh/paused-replicas"
 	owner := newRig(t)

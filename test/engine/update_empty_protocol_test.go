@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const (
@@ -41,6 +42,7 @@ func (r *rig) manageUnderProtocol(protocol string) {
 }
 
 func TestAnEmptyProtocolBlocksNoUpdate(t *testing.T) {
+	testneed.Slow(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		protocol      string

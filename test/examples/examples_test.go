@@ -50,6 +50,9 @@ func TestExamples(t *testing.T) {
 	for _, main := range mains {
 		source := filepath.Dir(main)
 		t.Run(filepath.Base(source), func(t *testing.T) {
+			if stories[filepath.Base(source)] != nil {
+				testneed.Slow(t)
+			}
 			t.Parallel()
 			e := newExample(t, source, terraform, providerDir, kubeconfig)
 			e.run()

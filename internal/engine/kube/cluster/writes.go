@@ -188,27 +188,6 @@ func (c *Cluster) Merge(
 	return c.patch(ctx, t, live, types.MergePatchType, content, mode)
 }
 
-// MergeMetadata is like [Cluster.Merge] for the metadata, and returns no object.
-func (c *Cluster) MergeMetadata(ctx context.Context, t object.Type, live *unstructured.Unstructured, metadata map[string]any) error {
-	content := map[string]any{"metadata": metadata}
-	if t.GVK.GroupKind() != object.CRDKind {
-		_, err := c.Merge(ctx, t, live, content, Persist)
-		return err
-	}
-
-	// The whole answer would repeat a schema, which can have a megabyte.
-	patch, err := json.Marshal(content)
-	if err != nil {
-		return err
-	}
-	_, err = c.guardedWrite(ctx, t, Persist, func(Mode, string) (*unstructured.Unstructured, error) {
-		options := metav1.PatchOptions{FieldManager: c.fieldManager, FieldValidation: metav1.FieldValidationIgnore}
-		_, err := c.metadata.Resource(t.Resource).Patch(ctx, live.GetName(), types.MergePatchType, patch, options)
-		return nil, err
-	})
-	return err
-}
-
 // SetField replaces an existing field of an object. It fails if another object has taken its name,
 // but accepts other changes since live was read, because [Cluster.TakeOver] may have made some.
 // The keys in path are not escaped, so they must contain no "/" or "~".

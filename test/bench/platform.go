@@ -64,8 +64,14 @@ const fullMargin = 0.1
 // platformContest has many different charts in one configuration, in an empty cluster and in a full one.
 func platformContest() contest {
 	empty := side{platform("Empty cluster"), distances[0], map[string]target{
-		create: ratioAtMost(0.55), plan: ratioAtMost(1), laterPlan: ratioAtMost(1), destroy: ratioAtMost(0.6),
-		changeOne: ratioAtMost(0.8), changeAll: ratioAtMost(0.4), memoryOf(create): ratioAtMost(1.6), memoryOf(plan): ratioAtMost(2),
+		create:           ratioAtMost(0.55),
+		plan:             ratioAtMost(0.8),
+		changeOne:        ratioAtMost(0.8),
+		laterPlan:        ratioAtMost(0.8),
+		changeAll:        ratioAtMost(0.4),
+		destroy:          ratioAtMost(0.6),
+		memoryOf(create): ratioAtMost(1.25),
+		memoryOf(plan):   ratioAtMost(1.35),
 	}}
 	full := side{platform("Full cluster"), distances[0], map[string]target{state: amountAtMost(700e3)}}
 	full.workload.amongOthers = true

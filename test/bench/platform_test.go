@@ -18,10 +18,10 @@ func TestPlatformTable(t *testing.T) {
 	got := platformContest().table([]pair{empty, full})
 	rows := [][]string{
 		{"create", "7.00 s", "10.00 s", "0.70", "0.55: OVER", "8.00 s", "10.00 s", "0.80", "0.8: within"},
-		{"plan without changes", "2.00 s", "2.00 s", "1.00", "1: within", "3.00 s", "2.00 s", "1.50", "1.1: OVER"},
+		{"plan without changes", "2.00 s", "2.00 s", "1.00", "0.8: OVER", "3.00 s", "2.00 s", "1.50", "1.1: OVER"},
 		{"change of all charts", "1.00 s", "4.00 s", "0.25", "0.4: within", "", "", "", ""},
 		{"CPU time, create", "1.00 s", "2.00 s", "0.50", "", "1.00 s", "4.00 s", "0.25", ""},
-		{"peak memory, create", "120 MB", "80 MB", "1.50", "1.6: within", "80 MB", "80 MB", "1.00", "1.6: within"},
+		{"peak memory, create", "120 MB", "80 MB", "1.50", "1.25: OVER", "80 MB", "80 MB", "1.00", "1.6: within"},
 		{"private memory, create", "80 MB", "40 MB", "2.00", "", "", "", "", ""},
 		{"size of the state", "500 kB", "500 kB", "1.00", "", "750 kB", "500 kB", "1.50", "700 kB: OVER"},
 	}

@@ -29,6 +29,7 @@ data:
 func slowContest() contest {
 	w := single("Slow chart", release{name: "slow", path: "./chart", values: `{ level = var.level, unknown = true }`})
 	w.files = slowChart
+	targets := map[string]target{create: ratioAtMost(1.9), change: ratioAtMost(1.9), privateMemory: ratioAtMost(2.8)}
 	return contest{
 		title: "A chart with slow templates",
 		text: `The templates compute for one or two seconds, call ` + "`tpl`" + `, and generate no values. Helm evaluates them once in an apply.
@@ -36,6 +37,6 @@ The provider evaluates them in both of Terraform's plans, and for two revisions 
 one unknown key, so a create also tries the chart without that key. Each plan runs its two evaluations on two cores.
 The cluster is on the same machine.`,
 		figures: []string{create, plan, change, cpuOf(create), cpuOf(change), privateMemory},
-		sides:   []side{{workload: w, distance: distances[1]}},
+		sides:   []side{{workload: w, distance: distances[1], targets: targets}},
 	}
 }

@@ -57,6 +57,21 @@ func TestAccFreeTextSparesWhatIsPublic(t *testing.T) {
 	s.expectEmptyPlan()
 }
 
+// No file of a chart has the policies that the provider gives to its hooks.
+func TestAccFreeTextSparesThePoliciesOfHooks(t *testing.T) {
+	s := newStory(t, "hook-words")
+	s.files(minimalChart)
+	s.file("chart/templates/hook.yaml",
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: setup, annotations: {helm.sh/hook: pre-install}}}`)
+	s.chart(`values = { unused = "input" }`)
+	s.apply()
+
+	s.replace("chart/templates/hook.yaml", "pre-install", `"pre-install,pre-upgrade"`)
+	said := s.plan()
+	s.expectSays(said, `"once" -> "on-object-or-component-change"`)
+	s.expectOmits(said, "(hidden text)")
+}
+
 // The live value that an adoption overwrites can be the only copy, so the user must be able to look at it.
 func TestAccAnAdoptionSaysHowToSeeHiddenText(t *testing.T) {
 	const advice = "To see the hidden live text, run: kubectl get configmap/"

@@ -10,7 +10,8 @@ import (
 )
 
 // ownWords are the words that Helm, kustomize, the provider, a template or the API server can write without any file or input.
-const ownWords = "true false null nil Helm kustomize config secret hash stopped /dev/termination-log default-scheduler kubernetes.io"
+const ownWords = "true false null nil Helm kustomize config secret hash stopped /dev/termination-log default-scheduler kubernetes.io" +
+	" once on-object-or-component-change recreate orphan" // the policies of hooks
 
 // newCensor returns the rule for words. Both of Terraform's plans get the same ones.
 func (p *Policy) newCensor(s Sources) *redact.Censor {

@@ -32,7 +32,7 @@ type ObjectFacts struct {
 // FieldFacts say what the plan prints of the objects.
 type FieldFacts struct {
 	// Fields has an entry for each object that changes and whose content is known. That of a new one is empty if the plan
-	// hides nothing of it.
+	// prints it as the attribute "objects" has it.
 	Fields map[string][]Field `json:"fields,omitempty"`
 	// Predecessors has the object that a new one is compared with, because only the hashes in their names differ.
 	Predecessors map[string]string `json:"predecessors,omitempty"`

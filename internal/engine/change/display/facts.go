@@ -40,14 +40,21 @@ func FieldFacts(c overview.Change, isSecret func(text string) bool, whole bool) 
 				fields[i].Inputs = inputsOf(fields[i], isSecret)
 			}
 		}
-		if before == "" && !slices.ContainsFunc(fields, func(field overview.Field) bool { return field.Hides }) {
-			fields = nil // The attribute "objects" has the same.
+		if before == "" && !slices.ContainsFunc(fields, differsFromState) {
+			fields = nil
 		}
 		facts.Fields[key] = fields
 	}
 
 	facts.Labels = labels.Line()
 	return facts
+}
+
+// differsFromState reports whether a field of a new object prints more or less than the attribute "objects" has.
+func differsFromState(field overview.Field) bool {
+	// The state has the same digest, as for the schema of a CRD. A long text has taken the place of its own.
+	keepsDigest := len(field.Change.Elisions()) > 0
+	return field.Change.MasksValues() || field.Hides && !keepsDigest
 }
 
 // withLongTexts gives a field the changed lines of its long texts, in the place of their digests.

@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/trial"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // PlanDelete plans the deletion of a component. The warnings name the objects that are deleted with
@@ -70,6 +71,11 @@ func (e *Engine) PlanDelete(
 		return nil, nil, err
 	}
 
+	// This search needs no result of the requests below, so it runs beside them.
+	var leftEarlier []notice.Notice
+	var search parallel.WaitGroup
+	search.Go(func() { leftEarlier = notice.LeftEarlier(ctx, e.access, owner, rec) })
+
 	losses := removals.Losses()
 	planned.NamedLosses = losses.NamedLosses()
 	planned.Late = slices.DeleteFunc(losses.NamedLosses(), lossesInState.Has)
@@ -95,10 +101,11 @@ func (e *Engine) PlanDelete(
 	impact := guard.PreviewDeletion(cluster.Approve(ctx, planned.NamedLosses), removals)
 	planned.NamedLosses = append(planned.NamedLosses, impact.NamedLosses()...)
 
+	search.Wait()
 	prefix := e.access.Options.AnnotationPrefix
 	notices := slices.Concat(
 		notice.Deletion(id.String(), prefix, removals, losses, impact, &prior),
-		notice.LeftEarlier(ctx, e.access, owner, rec, planned.NamedLosses),
+		notice.Outliving(leftEarlier, planned.NamedLosses),
 	)
 	warnings = append(notice.Warnings(id.String(), notice.WithSelector(notices, e.access.OwnerLabels(), owner)), warnings...)
 	if warning, ok := safeguard.OrphansBlockDestroyWarning(id.String(), prefix, removals); ok {

@@ -89,9 +89,8 @@ func whyWithSeenPVCs(prior *record.Prior, removal leave.Fate) string {
 	return removal.Why()
 }
 
-// LeftEarlier names the data that earlier runs of a component have left, and that outlives its destroy. lost is what that
-// destroy deletes. It leaves out what it cannot list.
-func LeftEarlier(ctx context.Context, s *session.Access, owner component.Owner, rec *record.Record, lost loss.NamedLosses) []Notice {
+// LeftEarlier names the data that earlier runs of a component have left. It leaves out what it cannot list.
+func LeftEarlier(ctx context.Context, s *session.Access, owner component.Owner, rec *record.Record) []Notice {
 	if s.Cluster == nil {
 		return nil
 	}
@@ -116,16 +115,23 @@ func LeftEarlier(ctx context.Context, s *session.Access, owner component.Owner, 
 
 	var notices []Notice
 	for _, o := range slices.Concat(found.Labelled, stillMounted) {
-		id := o.ID
-		// What is in a deleted Namespace is deleted with it, or blocks that. The safeguard says which.
-		namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: id.Namespace}
-		if !lost.Has(loss.Data{ID: namespace}) && !lost.Has(loss.Data{ID: id}) && !templates.Cover(id) {
-			n := Notice{topic: topicLeftEarlier, lines: []string{" " + id.String()}, left: id}
-			if advice := o.FinalizerAdvice(); advice != "" {
-				n.advice = " " + advice
-			}
-			notices = append(notices, n)
+		if templates.Cover(o.ID) {
+			continue
 		}
+		n := Notice{topic: topicLeftEarlier, lines: []string{" " + o.ID.String()}, left: o.ID}
+		if advice := o.FinalizerAdvice(); advice != "" {
+			n.advice = " " + advice
+		}
+		notices = append(notices, n)
 	}
 	return notices
+}
+
+// Outliving returns those notices of [LeftEarlier] whose objects outlive a destroy. lost is what that destroy deletes.
+func Outliving(notices []Notice, lost loss.NamedLosses) []Notice {
+	return slices.DeleteFunc(notices, func(n Notice) bool {
+		// What is in a deleted Namespace is deleted with it, or blocks that. The safeguard says which.
+		namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: n.left.Namespace}
+		return lost.Has(loss.Data{ID: namespace}) || lost.Has(loss.Data{ID: n.left})
+	})
 }

@@ -71,11 +71,6 @@ func (e *Engine) PlanDelete(
 		return nil, nil, err
 	}
 
-	// This search needs no result of the requests below, so it runs beside them.
-	var leftEarlier []notice.Notice
-	var search parallel.WaitGroup
-	search.Go(func() { leftEarlier = notice.LeftEarlier(ctx, e.access, owner, rec) })
-
 	losses := removals.Losses()
 	planned.NamedLosses = losses.NamedLosses()
 	planned.Late = slices.DeleteFunc(losses.NamedLosses(), lossesInState.Has)
@@ -83,9 +78,16 @@ func (e *Engine) PlanDelete(
 		planned.Passwords = append(planned.Passwords, password.Item.Key)
 	}
 
+	// These two searches share a round trip. The safeguard below may use the whole limit of requests, so it runs alone.
+	var dependents []fault.Warning
+	var search parallel.WaitGroup
+	search.Go(func() { dependents = e.Dependents(ctx, id, prior.Dependencies) })
+	leftEarlier := notice.LeftEarlier(ctx, e.access, owner, rec)
+	search.Wait()
+
 	warnings = slices.Concat(
 		warnings,
-		e.Dependents(ctx, id, prior.Dependencies),
+		dependents,
 		// An orphaned CRD loses its owner. This names those that another component of the run only shares.
 		notice.Warnings(id.String(), check.DisownCRDs(e.peers.Moves, owner, removals)),
 	)
@@ -101,7 +103,6 @@ func (e *Engine) PlanDelete(
 	impact := guard.PreviewDeletion(cluster.Approve(ctx, planned.NamedLosses), removals)
 	planned.NamedLosses = append(planned.NamedLosses, impact.NamedLosses()...)
 
-	search.Wait()
 	prefix := e.access.Options.AnnotationPrefix
 	notices := slices.Concat(
 		notice.Deletion(id.String(), prefix, removals, losses, impact, &prior),

@@ -32,7 +32,7 @@ func slowContest() contest {
 	targets := map[string]target{create: ratioAtMost(1.9), change: ratioAtMost(1.9), privateMemory: ratioAtMost(2.8)}
 	return contest{
 		title: "A chart with slow templates",
-		text: `The templates compute for one or two seconds, call ` + "`tpl`" + `, and generate no values. Helm evaluates them once in an apply.
+		text: `The templates compute for a few seconds, call ` + "`tpl`" + `, and generate no values. Helm evaluates them once in an apply.
 The provider evaluates them in both of Terraform's plans, and for two revisions in a change. The values have
 one unknown key, so a create also tries the chart without that key. Each plan runs its two evaluations on two cores.
 The cluster is on the same machine.`,

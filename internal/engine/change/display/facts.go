@@ -52,7 +52,7 @@ func FieldFacts(c overview.Change, isSecret func(text string) bool, whole bool) 
 
 // differsFromState reports whether a field of a new object prints more or less than the attribute "objects" has.
 func differsFromState(field overview.Field) bool {
-	// The state has the same digest, as for the schema of a CRD. A long text has taken the place of its own.
+	// The schema of a CRD is a digest in the state, too. But withLongTexts has replaced the digest of a long text.
 	keepsDigest := len(field.Change.Elisions()) > 0
 	return field.Change.MasksValues() || field.Hides && !keepsDigest
 }
